@@ -22,8 +22,7 @@ func (e *env) loadTrustedRules(set *rules.Set, extra []string) (*rules.Set, erro
 	}
 
 	without, err := e.loadRulesOptionalLocal(extra, false)
-	var invalid rules.ValidationErrors
-	if errors.As(err, &invalid) { // files in --rules may depend on the local rule file
+	if _, ok := errors.AsType[rules.ValidationErrors](err); ok { // files in --rules may depend on the local rule file
 		without, err = e.loadRulesOptionalLocal(nil, false)
 	}
 	if err != nil || !mayHideFindings(set, without) {

@@ -113,7 +113,7 @@ func (s *memoryStore) Explain(logstore.Selection) string { return "" }
 // storeQueryOf returns a query for everything in a store.
 func storeQueryOf(s logstore.Store, label string) *logstore.Query {
 	always := logstore.Span{From: time.Unix(1e9, 0), To: time.Unix(2.2e9, 0)}
-	return &logstore.Query{Store: s, URL: "memory", Selection: logstore.Selection{Label: label, Span: always}}
+	return &logstore.Query{Store: s, URL: "memory", Label: label, Span: always}
 }
 
 // loadStore downloads all logs from a store and returns an analysis that is ready to read them.

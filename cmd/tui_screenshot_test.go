@@ -112,7 +112,7 @@ func (st *cellStyle) apply(seq string) {
 	if !strings.HasSuffix(seq, "m") {
 		return
 	}
-	for _, p := range strings.Split(strings.Trim(seq, "\x1b[m"), ";") {
+	for p := range strings.SplitSeq(strings.Trim(seq, "\x1b[m"), ";") {
 		var n int
 		_, _ = fmt.Sscan(p, &n)
 		switch {

@@ -40,7 +40,7 @@ func TestMarkedNames_ReachNoOutput(t *testing.T) {
 		"report --level standard -o json", "report --level strict -o json", "report --level strict -o html",
 		"report -o brief", "report --level off -o brief", "timeline -o markdown",
 	}
-	for _, format := range strings.Fields("json html markdown sarif junit prometheus svg") {
+	for format := range strings.FieldsSeq("json html markdown sarif junit prometheus svg") {
 		commands = append(commands, "diagnose -o "+format)
 	}
 

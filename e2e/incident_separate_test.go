@@ -72,7 +72,7 @@ func TestIncidents_GoClientLosesDNS(t *testing.T) {
 	add(0, "info", "new service session", "service", "wiki")
 	for minute := 60; minute <= 80; minute++ {
 		add(minute, "info", "unable to refresh apiSession, will retry", "error", api+"dial tcp: lookup ctrl.test: i/o timeout")
-		for _, site := range strings.Fields("east west north south up down left right") {
+		for site := range strings.FieldsSeq("east west north south up down left right") {
 			fmt.Fprintf(&log, `{"file":"sdk-golang@v1.1.0/ziti/ziti.go:1432",`+
 				`"func":"github.com/openziti/sdk-golang/ziti.(*ContextImpl).connectEdgeRouter","level":"error",`+
 				`"msg":"dial tcp: lookup %s.test: i/o timeout","router":"Site %[1]s","time":%q}`+"\n",

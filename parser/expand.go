@@ -94,8 +94,7 @@ func (e *pathExpander) addPath(p string) error {
 		return e.addGlob(p)
 	}
 
-	var pe *fs.PathError
-	if errors.As(err, &pe) {
+	if pe, ok := errors.AsType[*fs.PathError](err); ok {
 		pe.Op = "open"
 	}
 	return err

@@ -76,8 +76,8 @@ func (f *fingerprinter) summary() diagnosis.Fingerprint {
 
 // firstLineOf returns p up to its first newline.
 func firstLineOf(p []byte) []byte {
-	if i := bytes.IndexByte(p, '\n'); i >= 0 {
-		return p[:i]
+	if before, _, ok := bytes.Cut(p, []byte{'\n'}); ok {
+		return before
 	}
 	return p
 }

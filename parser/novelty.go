@@ -108,8 +108,8 @@ func hashMessage(hash uint64, message string) uint64 {
 }
 
 func beforeQuote(s string) string {
-	if i := strings.IndexByte(s, '"'); i >= 0 {
-		return s[:i]
+	if before, _, ok := strings.Cut(s, "\""); ok {
+		return before
 	}
 	return s
 }

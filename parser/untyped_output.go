@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"zlog/internal/base/textutil"
-	"zlog/internal/data/diagnosis"
 )
 
 // Text below the last record of a log is judged like a file beside that log, whether or not its prompt is known:
@@ -80,7 +79,7 @@ func (a *recordAssembler) addUntypedOutput(p []byte, line int) {
 	if s.output == nil || s.output.isTyped {
 		a.endOutput()
 		s.output = &commandOutput{
-			UnreadOutput: diagnosis.UnreadOutput{Line: line}, records: a.countLogRecords(), mayBeLog: true,
+			Line: line, records: a.countLogRecords(), mayBeLog: true,
 		}
 	}
 

@@ -205,7 +205,7 @@ func (m *Model) copyView() tea.Cmd {
 		return m.copyRows(m.log.top, min(m.log.top+m.log.h, m.log.rowCount(m))-1)
 	}
 	var out []string
-	for _, l := range strings.Split(stripANSI(m.View()), "\n") {
+	for l := range strings.SplitSeq(stripANSI(m.View()), "\n") {
 		out = append(out, strings.TrimRight(l, " "))
 	}
 	return m.copy("the screen", strings.Join(out, "\n"))

@@ -52,7 +52,7 @@ func newIncidentList(r *diagnosis.Result, a *summary.Answer) *incidentList {
 	for i := range r.Diagnoses {
 		d := &r.Diagnoses[i]
 		if !slices.ContainsFunc(rows, func(row summary.FindingRow) bool { return row.Finding == d }) {
-			l.all = append(l.all, &incident{FindingRow: summary.FindingRow{Finding: d, Title: summary.Title(d)}})
+			l.all = append(l.all, &incident{Finding: d, Title: summary.Title(d)})
 		}
 	}
 

@@ -9,7 +9,7 @@ import (
 
 func TestChooseLanes(t *testing.T) {
 	r := &diagnosis.Result{}
-	for _, name := range strings.Fields("app ctrl1 ctrl2 ctrl3 er1 er2 laptop") {
+	for name := range strings.FieldsSeq("app ctrl1 ctrl2 ctrl3 er1 er2 laptop") {
 		n := diagnosis.Node{Name: name}
 		if strings.HasPrefix(name, "ctrl") {
 			n.Kind = diagnosis.Controller

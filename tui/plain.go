@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -307,12 +308,10 @@ func (p *plainSession) execute(line string) {
 	}
 
 	for i := range p.commands {
-		for _, v := range p.commands[i].names {
-			if v == name {
-				p.lastCommand = line
-				p.commands[i].run(p, strings.TrimSpace(arg))
-				return
-			}
+		if slices.Contains(p.commands[i].names, name) {
+			p.lastCommand = line
+			p.commands[i].run(p, strings.TrimSpace(arg))
+			return
 		}
 	}
 

@@ -309,7 +309,7 @@ func TestSearch_HighlightsMatchOnCursorRow(t *testing.T) {
 	s.press("2", "/")
 	s.typeText("quorum")
 	s.press("enter")
-	for _, line := range strings.Split(s.m.View(), "\n") {
+	for line := range strings.SplitSeq(s.m.View(), "\n") {
 		if strings.Contains(line, s.m.symbols.cursor) {
 			if !strings.Contains(line, s.m.styles.hit.Render("quorum")) || width(line) != 80 {
 				t.Errorf("%d cells: %q", width(line), line)

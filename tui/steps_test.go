@@ -63,7 +63,7 @@ func TestPlan_ProcedureOpensInPlace(t *testing.T) {
 // screenWithChoice shows a plan whose step 1 is a choice, and whose step 2 has two parts.
 func screenWithChoice(t *testing.T) *testScreen {
 	t.Helper()
-	part := diagnosis.Step{Do: "Run it.", Outline: diagnosis.Outline{Level: 1}}
+	part := diagnosis.Step{Do: "Run it.", Level: 1}
 	s := newTestScreen(t, 80, 24)
 	s.m.answer.finding.Remediation = []diagnosis.Step{
 		diagnosis.Step{Do: "Wait."}.WithCase("it is starting"), diagnosis.Step{Do: "Start it."}.WithCase(diagnosis.Otherwise),

@@ -49,7 +49,7 @@ func openInBrowser(t *testing.T, page, fragment string, flags ...string) (dom, c
 	if err := c.Run(); err != nil {
 		t.Skipf("NOT RUN: the browser does not start: %v\n%.500s", err, errOut.String())
 	}
-	for _, l := range strings.Split(errOut.String(), "\n") {
+	for l := range strings.SplitSeq(errOut.String(), "\n") {
 		if strings.Contains(l, "CONSOLE") {
 			console += l + "\n"
 		}
@@ -58,7 +58,7 @@ func openInBrowser(t *testing.T, page, fragment string, flags ...string) (dom, c
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, l := range strings.Split(string(data), "\n") { // one event per line
+	for l := range strings.SplitSeq(string(data), "\n") { // one event per line
 		var e struct {
 			Params struct{ URL, Initiator string }
 		}

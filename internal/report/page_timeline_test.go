@@ -34,7 +34,7 @@ func upgradeResult() *diagnosis.Result {
 	for i := range r.Events {
 		r.Events[i].Source = r.Events[i].Node + ".log"
 	}
-	for _, node := range strings.Split("abcdefgh", "") {
+	for node := range strings.SplitSeq("abcdefgh", "") {
 		r.Timeline.Lanes = append(r.Timeline.Lanes, diagnosis.Lane{
 			Node: node, Links: []diagnosis.DownLink{{From: at(0), To: at(time.Minute), Peer: "g"}},
 			Spans: []diagnosis.Span{{From: from, To: at(0), State: "up"}, {From: at(0), To: at(time.Minute), State: "down"},

@@ -123,7 +123,7 @@ func TestText_FitsWidth(t *testing.T) {
 func TestText_EscapesControlCharacters(t *testing.T) {
 	for _, o := range []TextOptions{{}, {Verbose: true}, {Quiet: true}, {Width: 40}, {Color: true}, {Color: true, Verbose: true}, {Verbose: true, Complete: true}} {
 		got := renderText(t, loadResult(t, "hostile"), o)
-		for _, line := range strings.Split(got, "\n") {
+		for line := range strings.SplitSeq(got, "\n") {
 			if o.Color {
 				line = stripColor(line)
 			}

@@ -167,7 +167,7 @@ func (t *timelineWriter) writeColumns(moments []diagnosis.Moment) {
 		t.writeDate(m)
 
 		at := map[string]bool{}
-		for _, n := range strings.Split(m.Node, ", ") {
+		for n := range strings.SplitSeq(m.Node, ", ") {
 			at[n] = true
 		}
 		if m.IsIncident() || !slices.ContainsFunc(t.nodes, func(n string) bool { return at[n] }) {

@@ -143,8 +143,8 @@ func trimBlanks(s string) string {
 
 // cutWord is strings.Cut at the first space, with fewer function calls.
 func cutWord(s string) (word, rest string) {
-	if i := strings.IndexByte(s, ' '); i >= 0 {
-		return s[:i], s[i+1:]
+	if before, after, ok := strings.Cut(s, " "); ok {
+		return before, after
 	}
 	return s, ""
 }

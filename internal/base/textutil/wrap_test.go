@@ -34,7 +34,7 @@ func TestWidth_FastPathMatchesRunewidth(t *testing.T) {
 	for _, r := range singleCellRunes {
 		texts = append(texts, string(r), "a"+string(r)+"b")
 	}
-	for r := rune(0); r < 0x180; r++ {
+	for r := range rune(0x180) {
 		texts = append(texts, "a"+string(r))
 	}
 	for _, s := range texts {

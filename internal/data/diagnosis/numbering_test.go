@@ -52,7 +52,7 @@ func TestNumberSteps(t *testing.T) {
 
 func TestNumberSteps_OtherwiseWithinOtherwise(t *testing.T) {
 	part := func(condition, do string) Step {
-		return Step{Do: do, Outline: Outline{Level: 1, OwnCase: condition}}.WithCase(condition)
+		return Step{Do: do, Level: 1, OwnCase: condition}.WithCase(condition)
 	}
 	steps := []Step{
 		Step{Do: "Wait."}.WithCase("it is new"), Step{Do: "Reissue it."}.WithCase(Otherwise),

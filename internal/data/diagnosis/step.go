@@ -231,7 +231,7 @@ var versionPhrases = map[string]string{
 // Releases states the versions that the step applies to: "if OpenZiti is older than 1.2". It returns "" for all.
 func (s Step) Releases() string {
 	var parts []string
-	for _, bound := range strings.Fields(s.Versions) {
+	for bound := range strings.FieldsSeq(s.Versions) {
 		version := strings.TrimLeft(bound, "<>=")
 		if phrase, ok := versionPhrases[strings.TrimSuffix(bound, version)]; ok {
 			version = fmt.Sprintf(phrase, version)

@@ -68,7 +68,7 @@ func TestContainerStatusLines(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		c := &collector{Options: Options{Time: now, Since: time.Hour}}
+		c := &collector{Time: now, Since: time.Hour}
 		if lines := c.containerStatusLines(&pod{}, s); len(lines) != 1 || !strings.Contains(lines[0].text, want) {
 			t.Errorf("%s: got %v, want %q", status, lines, want)
 		}

@@ -204,7 +204,7 @@ func (raft *Raft) replayPeerLines(n *nodes.Node) health.Spans {
 		}
 
 		e := connection.Event{
-			Key: connection.Key{Kind: diagnosis.RaftPeer, Peer: cmp.Or(id, address)}, Instance: id,
+			Kind: diagnosis.RaftPeer, Peer: cmp.Or(id, address), Instance: id,
 			State: raftStates[m.Effect], Time: m.At, Repeated: m.LastAt.Sub(m.At), Match: m,
 		}
 		if peer := raft.set.FindNode(id, address); peer != nil && peer != n {

@@ -59,7 +59,7 @@ func (l otherLogs) HostSuccesses(string, string, time.Time) ([]time.Time, bool) 
 // newRetries returns the failures at some minutes. Semicolons separate those of different subjects.
 func newRetries(failures string, setups ...setup) Retries {
 	r := Retries{
-		Policy: Policy{Limit: DefaultLimit}, Log: &Log{Begin: minute(0), End: minute(14400)}, NeverSucceeds: true, Dials: otherLogs{},
+		Limit: DefaultLimit, Log: &Log{Begin: minute(0), End: minute(14400)}, NeverSucceeds: true, Dials: otherLogs{},
 		Isolated: func(*event.Match) bool { return false }, Stray: func() Periods { return nil }, Expected: func(*Outage) bool { return false },
 	}
 	for spec := range strings.SplitSeq(failures, ";") {

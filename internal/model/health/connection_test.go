@@ -53,7 +53,7 @@ func replayLog(log string) Spans {
 			continue
 		}
 		events = append(events, connection.Event{
-			Key: connection.Key{Kind: diagnosis.LinkKind(f[1]), Peer: f[3]}, State: connection.Status(f[2]),
+			Kind: diagnosis.LinkKind(f[1]), Peer: f[3], State: connection.Status(f[2]),
 			Instance: f[4], Time: at, Match: &event.Match{},
 		})
 	}
@@ -140,7 +140,7 @@ func TestSpans_Flapping(t *testing.T) {
 	flaps := func(losses string) int {
 		var all Spans
 		for _, at := range timesAt(losses) {
-			all = append(all, &Span{Event: connection.Event{Time: at}})
+			all = append(all, &Span{Time: at})
 		}
 		return len(all.Flapping())
 	}

@@ -91,7 +91,7 @@ func TestIncident_OutcomeAndEnd(t *testing.T) {
 	ongoing := func(s Symptom) Symptom { s.Status = diagnosis.Ongoing; return s }
 	var plain Incident
 	steady, burst := linesEvery(-12, 0, .5), linesAt(-.1, 0)
-	open, unknown := ongoing(Symptom{}), Symptom{Occurrence: diagnosis.Occurrence{Status: diagnosis.UnknownStatus}}
+	open, unknown := ongoing(Symptom{}), Symptom{Status: diagnosis.UnknownStatus}
 	concluded := ongoing(Symptom{Concluded: true, Lines: steady})
 	requests := ongoing(Symptom{Repeats: true, OnDemand: true, Lines: steady})
 	check(t, []row{

@@ -5,13 +5,12 @@ import (
 	"time"
 
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/model/connection"
 )
 
 func TestSpan_Conclude(t *testing.T) {
 	minute := func(n int) time.Time { return time.Date(2026, 3, 1, 9, n, 0, 0, time.UTC) }
 	lost := func(kind diagnosis.LinkKind, recovery int) *Span {
-		s := &Span{Event: connection.Event{Key: connection.Key{Kind: kind, Peer: "b"}, Time: minute(0)}, Last: minute(2)}
+		s := &Span{Kind: kind, Peer: "b", Time: minute(0), Last: minute(2)}
 		if recovery > 0 {
 			s.Until, s.Recovery = minute(recovery), &Span{}
 		}

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"zlog/internal/input/streams"
-	"zlog/internal/model/clock"
 	"zlog/internal/model/intake"
 )
 
@@ -29,7 +28,7 @@ func TestAssignNames_DisambiguatesByPath(t *testing.T) {
 				piece.Log.Host = x.names[i]
 			}
 			w := intake.Writer{ID: x.id, Streams: []*intake.Stream{{Pieces: []*streams.Piece{piece}}}}
-			ns = append(ns, &Node{Log: clock.Log{Writer: w}})
+			ns = append(ns, &Node{Writer: w})
 		}
 		assignNames(ns)
 		for i, n := range ns {

@@ -24,7 +24,7 @@ func TestFoldMoments_PreservesOrder(t *testing.T) {
 			} else {
 				after = time.Duration(i) * time.Second
 			}
-			in = append(in, &moment{Moment: diagnosis.Moment{Time: diagnosis.Time{Time: at.Add(after)}, Node: node, What: what, Count: 1}})
+			in = append(in, &moment{Time: diagnosis.Time{Time: at.Add(after)}, Node: node, What: what, Count: 1})
 		}
 		var out []string
 		for _, m := range foldMoments(in) {

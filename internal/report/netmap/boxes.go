@@ -120,7 +120,7 @@ func (g *mapGraph) indexOf(key mapKey) int {
 // addOthers adds a box for each group, in the first tier that has its role.
 func (g *mapGraph) addOthers(groups []diagnosis.MapGroup) {
 	for _, o := range groups {
-		box := mapGroup{mapKey: mapKey{tier: roleTiers[o.Role], role: o.Role}, others: o.Count}
+		box := mapGroup{tier: roleTiers[o.Role], role: o.Role, others: o.Count}
 		for _, b := range g.boxes {
 			if b.role == o.Role && (!box.more || b.tier < box.tier) {
 				box.tier = b.tier

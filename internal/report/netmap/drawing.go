@@ -81,7 +81,7 @@ var roleIcons = map[diagnosis.MapRole]string{
 
 // newMapBox returns a box of the given width at the origin, as high as its text needs.
 func newMapBox(g *mapGroup, width float64) mapBox {
-	box := mapBox{rect: rect{W: width, H: othersHeight}, Class: "others", Icon: roleIcons[g.role], Tip: g.caption()}
+	box := mapBox{W: width, H: othersHeight, Class: "others", Icon: roleIcons[g.role], Tip: g.caption()}
 	fits := func(charWidth, indent float64) int { return max(4, int((width-2*boxPadding-indent)/charWidth)) }
 	caption := g.caption()
 	if len(caption) > fits(SmallCharWidth, 10) && g.more {

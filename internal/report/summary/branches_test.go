@@ -11,7 +11,7 @@ import (
 
 // planWithChoice returns a backup, a choice whose second alternative has some parts, and a reset with two.
 func planWithChoice(secondCase string, parts int) []diagnosis.Step {
-	part := diagnosis.Step{Do: "Run it.", Outline: diagnosis.Outline{Level: 1}}
+	part := diagnosis.Step{Do: "Run it.", Level: 1}
 	steps := slices.Concat(
 		[]diagnosis.Step{
 			{Do: "Back up.", Command: "nsenter -m ziti agent controller snapshot-db"},

@@ -19,7 +19,7 @@ func TestReasoning_QuotesEachLineOnce(t *testing.T) {
 	}
 
 	var got []int
-	shown := Quote{EvidenceLine: EvidenceLine{Evidence: d.Clues[0]}}
+	shown := Quote{Evidence: d.Clues[0]}
 	for _, s := range NewCiter(&diagnosis.Result{}).Reasoning(d, shown) {
 		for _, item := range s.Items {
 			got = append(got, item.Line)

@@ -21,7 +21,7 @@ func TestRecommendedPlan(t *testing.T) {
 		part := diagnosis.Outline{Level: 1}
 		steps := []diagnosis.Step{
 			{Do: "To keep a, go on.", Case: "to keep a", Recommended: true},
-			{Do: "To keep b, restore it.", Case: "to keep b", Outline: diagnosis.Outline{PartsWarning: "data is lost."}},
+			{Do: "To keep b, restore it.", Case: "to keep b", PartsWarning: "data is lost."},
 			{Do: "Stop.", Outline: part}, {Do: "Restore.", Outline: part},
 			{Do: "Reset."}, {Do: "Start.", Outline: part},
 		}

@@ -175,7 +175,7 @@ func (q *Query) Warning(known Names) string {
 	for _, t := range q.Terms {
 		op, v := splitOperator(strings.TrimPrefix(strings.TrimPrefix(t.Text, "!"), "node"))
 		if hasKey(strings.TrimPrefix(t.Text, "!"), "node") && op != "" && len(known.Nodes) > 0 {
-			for _, n := range strings.Split(v, ",") {
+			for n := range strings.SplitSeq(v, ",") {
 				nodes := known.withNodesMatching(n)
 				if !slices.ContainsFunc(known.Nodes, func(name string) bool { return matchAnyGlob(nodes, name) }) {
 					shown := generic.Map(known.Nodes, known.displayNames.Of)

@@ -100,7 +100,7 @@ func hasAnySuffix(s string, suffixes ...string) bool {
 // newStringSet returns the set of the space-separated words.
 func newStringSet(words string) map[string]bool {
 	m := map[string]bool{}
-	for _, w := range strings.Fields(words) {
+	for w := range strings.FieldsSeq(words) {
 		m[w] = true
 	}
 	return m

@@ -184,7 +184,7 @@ func isDomain(s string) bool {
 
 	lower, upper := true, true
 	hasLetters := false
-	for i := 0; i < lastDot; i++ {
+	for i := range lastDot {
 		c := s[i]
 		switch {
 		case c >= utf8.RuneSelf:

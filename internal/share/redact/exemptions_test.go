@@ -76,7 +76,7 @@ func TestUUIDs_AreNoCommonWords(t *testing.T) {
 }
 
 func TestPasswords_OfCommonWordsAreReplaced(t *testing.T) {
-	for _, password := range strings.Fields(`Welcome2026! Welcome#2026 !Welcome1 welcome$2026 Welcome%2026 P@ssw0rd
+	for password := range strings.FieldsSeq(`Welcome2026! Welcome#2026 !Welcome1 welcome$2026 Welcome%2026 P@ssw0rd
 		Red&Green12 Test+1234 Password1? Blue*2026 Welcome_2026 Welcome-2026 Welcome.2026
 		Welcome-12 admin#12 #Welcome1! Windows-2026`) {
 		checkRedacted(t, Standard, map[string]string{

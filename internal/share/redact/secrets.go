@@ -212,7 +212,7 @@ func (r *Redactor) isRedactedUserinfo(v string) bool {
 
 // isProse reports whether v consists of common words, as the end of "password is incorrect" does.
 func (r *Redactor) isProse(v string) bool {
-	for _, w := range strings.Fields(strings.ToLower(v)) {
+	for w := range strings.FieldsSeq(strings.ToLower(v)) {
 		if !r.isProseWord(strings.Trim(w, ".,;!")) {
 			return false
 		}

@@ -189,8 +189,7 @@ var storageNodeDown = regexp.MustCompile(`connection refused|unexpected status c
 
 // isRetryable reports whether err may be temporary.
 func isRetryable(err error) bool {
-	var statusErr *statusError
-	if errors.As(err, &statusErr) {
+	if statusErr, ok := errors.AsType[*statusError](err); ok {
 		return statusErr.isRetryable()
 	}
 
@@ -203,8 +202,7 @@ func isRetryable(err error) bool {
 		return true
 	}
 
-	var urlErr *url.Error // unwrap it, because it always implements net.Error
-	if errors.As(err, &urlErr) {
+	if urlErr, ok := errors.AsType[*url.Error](err); ok {
 		err = urlErr.Err
 	}
 	var dns *net.DNSError
@@ -450,8 +448,7 @@ func (c *client) setTenant(r *http.Request) {
 
 // wrapError adds the server's address to err and removes the URL that net/http adds, which contains the whole query.
 func (c *client) wrapError(err error) error {
-	var ue *url.Error
-	if errors.As(err, &ue) {
+	if ue, ok := errors.AsType[*url.Error](err); ok {
 		err = ue.Err
 	}
 	if isDialError(err) {

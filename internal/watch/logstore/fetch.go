@@ -318,8 +318,7 @@ func (r *fetchRun) fetchChunk(ctx context.Context, c chunk) chunkResult {
 // shouldSplit reports whether a request for a shorter time range might avoid err. VictoriaLogs returns status 503 both
 // for a slow query and for a full queue, so the message decides.
 func shouldSplit(err error) bool {
-	var rejected *statusError
-	if errors.As(err, &rejected) {
+	if rejected, ok := errors.AsType[*statusError](err); ok {
 		switch rejected.status {
 		case http.StatusRequestEntityTooLarge, http.StatusUnprocessableEntity, http.StatusGatewayTimeout:
 			return true

@@ -71,7 +71,7 @@ func TestFromLogs_RulesAndSignatures(t *testing.T) {
 
 func TestFromLogs_UnknownOrder(t *testing.T) {
 	group := func(text string, level event.Level, count int, at float64) rules.UnknownGroup {
-		return rules.UnknownGroup{Severity: level, Unknown: diagnosis.Unknown{Text: text, Count: count, First: stamp(at)}}
+		return rules.UnknownGroup{Severity: level, Text: text, Count: count, First: stamp(at)}
 	}
 	order := func(other rules.UnknownGroup) any {
 		s := newScope("")

@@ -247,7 +247,7 @@ func TestFindings_Unknown(t *testing.T) {
 func TestFindings_Checks(t *testing.T) {
 	outcomes := func(failed bool, nodes ...string) (all []evidence.Outcome) {
 		for i, n := range nodes {
-			cited := evidence.Citation{Position: evidence.Position{Source: n + ".yaml", Line: 101 + i}}
+			cited := evidence.Citation{Source: n + ".yaml", Line: 101 + i}
 			all = append(all, evidence.Outcome{Check: evidence.SelfBootstrap, Failed: failed, Nodes: list(n), Cited: list(cited, cited)})
 		}
 		return all

@@ -11,7 +11,6 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/dial"
-	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/internal/pipeline/decide/plan"
 	"zlog/internal/pipeline/logtest"
@@ -168,7 +167,7 @@ func asRule(id string) option {
 func asUnknown(c *finding.Linked) {
 	m := c.Lines[0]
 	c.Kind, c.Signature, c.Status = finding.Unknown, nil, diagnosis.UnknownStatus
-	c.Unknown = &rules.UnknownGroup{Node: m.Node, Unknown: diagnosis.Unknown{Text: m.Text, Nodes: c.Nodes, Line: m.Line, Count: 1}}
+	c.Unknown = &rules.UnknownGroup{Node: m.Node, Text: m.Text, Nodes: c.Nodes, Line: m.Line, Count: 1}
 }
 
 func withHistory(lines ...string) option {
@@ -200,7 +199,7 @@ func entities(names ...string) inventory.Set {
 // describe the connection of a line.
 func incident(others ...string) option {
 	return func(c *finding.Linked) {
-		c.Incident = &finding.Incident{Outcome: health.Outcome{Occurrence: diagnosis.Occurrence{From: c.From, Last: stamp(10)}}, Members: list(failureOf(c, c.Lines))}
+		c.Incident = &finding.Incident{From: c.From, Last: stamp(10), Members: list(failureOf(c, c.Lines))}
 		for _, id := range others {
 			c.Incident.Members = append(c.Incident.Members, failureOf(linked(id+" 0"), c.Scope.Of(id)))
 		}

@@ -8,7 +8,6 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
-	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -219,7 +218,7 @@ func TestFindings_Occurrences(t *testing.T) {
 	led := func(places ...string) option {
 		return func(c *finding.Linked) {
 			for i, m := range c.Lines {
-				c.Incident = &finding.Incident{Outcome: health.Outcome{Occurrence: c.Occurrences[i]}, Members: list(failureOf(c, list(m)))}
+				c.Incident = &finding.Incident{Occurrence: c.Occurrences[i], Members: list(failureOf(c, list(m)))}
 				if c.Led = append(c.Led, c.Incident); i < len(places) {
 					fault("gone", places[i])(c)
 				}

@@ -10,7 +10,6 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/cluster"
-	"zlog/internal/model/process"
 	"zlog/internal/pipeline/logtest"
 	"zlog/rules"
 	"zlog/rules/solve"
@@ -71,7 +70,7 @@ func TestDescribeMissing(t *testing.T) {
 	for state, word := range map[diagnosis.MemberState]string{
 		diagnosis.MemberStopped: "stopped", diagnosis.MemberCrashed: "down", diagnosis.MemberStalled: "unresponsive", diagnosis.MemberSilent: "unreachable",
 	} {
-		if got := describeMissing(list(&cluster.Status{Period: process.Period{State: state}}), false); !strings.Contains(got, word) {
+		if got := describeMissing(list(&cluster.Status{State: state}), false); !strings.Contains(got, word) {
 			t.Errorf("%s: %q lacks %q", state, got, word)
 		}
 	}

@@ -15,7 +15,7 @@ func TestExpectedEvents_DownLinkDoesNotExcuseItsCause(t *testing.T) {
 	from := time.Date(2026, 3, 4, 8, 0, 0, 0, time.UTC)
 	until := diagnosis.Time{Time: from.Add(20 * time.Minute)}
 	for layer, want := range map[diagnosis.Layer]bool{diagnosis.RaftLayer: true, diagnosis.LinkLayer: false} {
-		c := &finding.Judged{Candidate: finding.Candidate{Rule: &rules.Diagnosis{Layer: layer}}}
+		c := &finding.Judged{Rule: &rules.Diagnosis{Layer: layer}}
 		c.Transient = true
 		c.Occurrences = []diagnosis.Occurrence{{From: diagnosis.Time{Time: from}, Last: until, Until: until}}
 		j := &judge{Scope: finding.NewScope(&rules.Set{}, solve.Input{})}

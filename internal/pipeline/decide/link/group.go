@@ -33,7 +33,7 @@ type group struct {
 // newGroup returns the group of some failures, with its lead first. The lead is the first failure in precedence that
 // did not begin long after the others, or the failure that the relations name as its cause.
 func newGroup(members ...*finding.Failure) *group {
-	g := &group{Incident: finding.Incident{Members: members}, core: inventory.Set{}}
+	g := &group{Members: members, core: inventory.Set{}}
 	slices.SortStableFunc(g.Members, precedence)
 
 	dated := datedMembers(members)

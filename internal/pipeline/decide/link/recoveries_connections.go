@@ -89,7 +89,7 @@ func (n *network) attemptRecoveries(g *group, node *nodes.Node) (recoveries heal
 		}
 	}
 	for _, peer := range textutil.SortedKeys(last) {
-		down := connection.Event{Key: connection.Key{Kind: kind, Peer: peer}, Time: last[peer]}
+		down := connection.Event{Kind: kind, Peer: peer, Time: last[peer]}
 		recoveries = append(recoveries, n.recoveryOf(node, &health.Span{Event: down}))
 		recoveries[len(recoveries)-1].IsNeeded = false
 	}

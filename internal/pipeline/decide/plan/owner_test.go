@@ -55,7 +55,7 @@ func TestUnedited_OneOwner(t *testing.T) {
 func TestAlone_Inconclusive(t *testing.T) {
 	verbs := func(kind finding.Kind, advice finding.Advice) []any {
 		d := newDraft("failed 0")
-		d.Finding.Kind, d.Finding.Unknown, d.Advice = kind, &rules.UnknownGroup{Unknown: diagnosis.Unknown{Text: "odd"}}, advice
+		d.Finding.Kind, d.Finding.Unknown, d.Advice = kind, &rules.UnknownGroup{Text: "odd"}, advice
 		return each(d.Alone(d.Described).Remediation, func(st step) any { return strings.Fields(st.Do)[0] })
 	}
 	fix := &rules.Meaning{Steps: list(repair, look)}

@@ -86,7 +86,7 @@ func Message(
 	version string,
 ) diagnosis.Diagnosis {
 	p := &Planner{set: set, adapter: newStepAdapter(set, given), givenVersion: version}
-	d := draft{Planner: p, Described: finding.Described{Diagnosis: described}, use: asMessage}
+	d := draft{Planner: p, Diagnosis: described, use: asMessage}
 	if meaning == nil {
 		d.replace([]diagnosis.Step{{Do: "Paste the whole line for an exact answer."}})
 		return d.Diagnosis

@@ -12,7 +12,7 @@ import (
 
 func TestSelectForResolved_AfterRecovery(t *testing.T) {
 	afterRecovery := func(purposes ...diagnosis.Purpose) any {
-		d := draft{Planner: &Planner{set: &rules.Set{}}, Described: finding.Described{Finding: linked("failed 0")}}
+		d := draft{Planner: &Planner{set: &rules.Set{}}, Finding: linked("failed 0")}
 		d.Status = diagnosis.Resolved
 		for _, purpose := range purposes {
 			d.Remediation = append(d.Remediation, step{Purpose: purpose})
@@ -31,7 +31,7 @@ func TestSelectForResolved_AfterRecovery(t *testing.T) {
 
 func TestSelectForResolved_KeepsTheFirstCheck(t *testing.T) {
 	isKept := func(purpose diagnosis.Purpose) any {
-		d := draft{Planner: &Planner{set: &rules.Set{}}, Described: finding.Described{Finding: linked("failed 0")}}
+		d := draft{Planner: &Planner{set: &rules.Set{}}, Finding: linked("failed 0")}
 		d.Status, d.Remediation = diagnosis.Resolved, []step{{Do: "List the locks.", Command: "lslocks", Purpose: purpose}}
 		d.Finding.Incident = &finding.Incident{Cause: &event.Match{}}
 		d.selectForResolved()
