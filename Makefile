@@ -63,7 +63,7 @@ cover: ## write a coverage report to cover.html
 	go tool cover -html=cover.prof -o cover.html
 	go tool cover -func=cover.prof | tail -n 1
 
-goreleaser = go run github.com/goreleaser/goreleaser/v2@v2.20.7
+goreleaser = go run github.com/goreleaser/goreleaser/v2@v2.15.1
 release: pack ## build archives, packages and checksums into dist/; RELEASE=--snapshot works without a tag
 	set -a && . ./public.env && $(goreleaser) release --clean $(RELEASE) $$(command -v syft >/dev/null || echo --skip=sbom)
 	. ./public.env && sed "s|^ADDRESS=.*|ADDRESS=$$ADDRESS|" install.sh >dist/install.sh

@@ -17,7 +17,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")"
 # Tool versions are pinned. Go verifies its modules against the checksum database.
 golangci=2.16.0
 govulncheck=golang.org/x/vuln/cmd/govulncheck@v1.11.0
-nfpm=github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.49.2
+nfpm=github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.48.0
 axe=axe-core@4.14.2
 ruff=0.16.9
 victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.5
