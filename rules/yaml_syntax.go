@@ -17,6 +17,9 @@ var yamlErrorPrefix = textutil.LazyRegexp(`^yaml: (?:line \d+: )?`)
 // unclosedQuote is the YAML library's message for a text that ends inside quotes.
 const unclosedQuote = "found unexpected end of stream"
 
+// leftOpen matches the errors for a text that ends inside quotes or brackets.
+var leftOpen = textutil.LazyRegexp(unclosedQuote + `|did not find expected ',' or`)
+
 // syntaxHints has the usual remedy for some messages of the YAML library.
 var syntaxHints = map[string]string{ //nolint:gosec // "token" is YAML's term, and no credential
 	"did not find expected key":                      "check the indentation and the quotes",
@@ -41,21 +44,24 @@ func syntaxError(file, data string, err error) ValidationError {
 }
 
 // locateSyntaxError returns the number of the line that causes err, and the error that describes it best. The library
-// reports where the enclosing list or mapping starts, which may be hundreds of lines earlier. The cause is on the line
-// that first makes the text fail in the same way.
+// reports where it gave up, which may be many lines later. The cause is on the line that first makes the text fail in
+// the same way.
 func locateSyntaxError(lines []string, err error) (int, error) {
 	parseFirst := func(n int) error { return checkSyntax(strings.Join(lines[:n], "")) }
-	line := 1 + sort.Search(len(lines)-1, func(i int) bool {
-		earlier := parseFirst(i + 1)
-		return earlier != nil && earlier.Error() == err.Error()
-	})
+	line := 1 + sort.Search(len(lines)-1, func(i int) bool { return failsAlike(parseFirst(i+1), err) })
 
-	// A quote that was left open ends at the next one, and only the text after that is invalid.
-	before := parseFirst(line - 1)
-	if before != nil && strings.HasSuffix(before.Error(), unclosedQuote) {
+	// A quote or a bracket that was left open swallows what follows, and only a later line is invalid.
+	if before := parseFirst(line - 1); before != nil && leftOpen().MatchString(before.Error()) {
 		return locateSyntaxError(lines[:line-1], before)
 	}
 	return line, err
+}
+
+// failsAlike reports whether two errors of the YAML library are the same problem in the same construct.
+func failsAlike(a, b error) bool {
+	x, isX := errors.AsType[*yaml.LoadError](a)
+	y, isY := errors.AsType[*yaml.LoadError](b)
+	return isX && isY && x.Message == y.Message && x.ContextMark == y.ContextMark
 }
 
 // checkSyntax returns the first syntax error in text, or nil.

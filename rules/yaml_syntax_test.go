@@ -24,7 +24,7 @@ func TestSyntaxError_IsReportedAtItsLine(t *testing.T) {
 		"an action":          "    command: @restart it",
 		"a bad escape":       `    title: "a\d"`,
 	} {
-		for _, rest := range []string{"", "\n    category: site\n" + rule + rule} {
+		for _, rest := range []string{"", "\n    category: site\n" + rule + rule, "\n    samples:\n      match: ['a']\n\ntests:\n  - name: a\n"} {
 			_, err := Load([]File{{Name: "site.yaml", Text: start + line + rest}}, nil)
 			var invalid ValidationErrors
 			if !errors.As(err, &invalid) || invalid[0].Line != want || !strings.Contains(err.Error(), "invalid YAML") {

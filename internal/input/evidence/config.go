@@ -357,6 +357,9 @@ func syntaxError(data []byte, err error) error {
 	}
 
 	line := cause.Mark.Line
+	if strings.Contains(cause.Message, "expected ':'") { // noticed at the next key
+		line = cause.ContextMark.Line
+	}
 	if last := 1 + bytes.Count(bytes.TrimRight(data, "\r\n"), []byte("\n")); line > last { // something was left open
 		line = min(cmp.Or(cause.ContextMark.Line, last), last)
 	}

@@ -59,13 +59,16 @@ var builtinYAML []byte
 
 var classNamePattern = newLazyRegexp(`^[a-z]{2,20}$`)
 
+// plainYAMLError removes the YAML library's own terms from its errors.
+var plainYAMLError = strings.NewReplacer("yaml: ", "", "construct errors: ", "", "cannot construct", "cannot read")
+
 // Load parses a redaction configuration and reports all of its errors. The name is used in error messages.
 func Load(name string, data []byte) (*Config, error) {
 	config := &Config{}
 	decoder := yaml.NewDecoder(bytes.NewReader(data))
 	decoder.KnownFields(true)
 	if err := decoder.Decode(config); err != nil && !errors.Is(err, io.EOF) {
-		return nil, fmt.Errorf("%s: %s", name, strings.TrimPrefix(err.Error(), "yaml: "))
+		return nil, fmt.Errorf("%s: %s", name, plainYAMLError.Replace(err.Error()))
 	}
 
 	var errs []error
