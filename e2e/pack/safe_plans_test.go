@@ -262,6 +262,7 @@ func TestPlans_HelmRenamesOnlyALinkListenerWithItsOwnName(t *testing.T) {
 
 	for host, c := range map[string]struct{ want, not string }{
 		"hub-transport.ziti.svc": {link, edge},
+		"hub-transport":          {link, edge},
 		"hub-edge.ziti.svc":      {edge, link},
 	} {
 		var log strings.Builder

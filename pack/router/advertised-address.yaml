@@ -71,10 +71,10 @@ recipes:
         command: '@advertise-router-name'
         run-on: "{router|the router's host}"
         warning: in 1.4 and later, the router exits if its certificate lacks the name.
-        if: {known: link, not-text: [-transport.]}
+        if: {known: link, not-text: [-transport., '-transport ', '-transport:']}
       # The Helm chart and its examples give a link listener such a name if it has one of its own.
       - do: Put that name in `advertise` under `link.listeners`. Restart the router again.
         command: '@advertise-link-name'
         run-on: "{router|the router's host}"
         warning: in 1.4 and later, the router exits if its certificate lacks the name.
-        if: {known: link, text: [-transport.]}
+        if: {known: link, text: [-transport., '-transport ', '-transport:']}
