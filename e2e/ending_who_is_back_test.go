@@ -68,6 +68,12 @@ func TestWhoIsBack_AnswerNamesWhatIsLeft(t *testing.T) {
 			"er2 lost its connection again at 10:00:00", allClear,
 		},
 		{
+			"a router drops while another is down, and again later",
+			routers(back, "07:00 router-accepted er3", "09:00:03 router-disconnected er3", "09:01..09:39 circuit-fails wiki",
+				"09:40 router-accepted er3", "09:30..10:00/30m router-disconnected er2", "09:30:30..10:00:30/30m router-accepted er2"),
+			"er2 lost its connection again at 10:00:00", allClear,
+		},
+		{
 			"another router redials",
 			routers(back, "09:40 router-disconnected er1", "09:40:01 router-accepted er1", "10:00 router-disconnected er2", "10:00:08 router-accepted er2"),
 			allClear, "lost its",

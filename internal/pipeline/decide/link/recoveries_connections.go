@@ -122,8 +122,9 @@ func (n *network) recoveryOf(node *nodes.Node, drops ...*health.Span) health.Rec
 	// One that had come back before is not back for good until it has stayed up for longer than it did then.
 	if before := drops[max(0, len(drops)-2)]; e.Status == health.Back && before != down && before.Recovery != nil {
 		_, end := n.Span(node.Name)
-		isSingleDrop := len(drops) == 2 && isBriefDrop(down) && !isBriefDrop(before)
-		if !isSingleDrop && event.Later(end, n.to).Sub(e.Line.At) < down.Time.Sub(before.Until) {
+		if isSingleDrop := len(drops) == 2 && isBriefDrop(down) && !isBriefDrop(before); isSingleDrop {
+			e.Drops = append(e.Drops, down.Time) // so that a later one is a repeat
+		} else if event.Later(end, n.to).Sub(e.Line.At) < down.Time.Sub(before.Until) {
 			e.NoteLoss(down)
 		}
 	}
@@ -200,8 +201,7 @@ func (n *network) proofOfSpan(node *nodes.Node, up *health.Span) *event.Match {
 func successOf(node *nodes.Node, s *health.Span) *event.Match {
 	line := *cmp.Or(s.Success, &event.Match{Source: s.Source, Line: s.Line})
 	line.Node = cmp.Or(s.Witness, node.Name)
-	line.At = s.Time
-	line.LastAt = s.Time
+	line.At, line.LastAt = s.Time, s.Time
 	line.Count = 1
 	return &line
 }
