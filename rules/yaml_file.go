@@ -30,7 +30,7 @@ func (d *decoder) parseFile(data string) *yaml.Node {
 	var root, second yaml.Node
 	if err := dec.Decode(&root); err != nil {
 		if !errors.Is(err, io.EOF) {
-			d.errs = append(d.errs, syntaxError(d.file, data, err))
+			d.errs = append(d.errs, syntaxError(d.file, data))
 		}
 		return nil
 	}
@@ -39,7 +39,7 @@ func (d *decoder) parseFile(data string) *yaml.Node {
 		d.fail(&second, "a rule file must be a single YAML document; remove the --- separator")
 		return nil
 	} else if !errors.Is(err, io.EOF) {
-		d.errs = append(d.errs, syntaxError(d.file, data, err))
+		d.errs = append(d.errs, syntaxError(d.file, data))
 		return nil
 	}
 

@@ -1,7 +1,6 @@
 package evidence
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -11,6 +10,7 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/yamlsyntax"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -349,33 +349,12 @@ type yamlNode struct {
 // beforeQuotedWord matches a message up to its first quoted word, which could be a secret. Quoted punctuation is kept.
 var beforeQuotedWord = textutil.LazyRegexp(`^(?:[^'"\x60\n]|'\W')*`)
 
-// syntaxError converts the error that the YAML library returned for data.
-func syntaxError(data []byte, err error) error {
-	cause, ok := errors.AsType[*yaml.LoadError](err)
-	if !ok {
-		return errors.New("invalid YAML")
-	}
-
-	line := cause.Mark.Line
-	if strings.Contains(cause.Message, "expected ':'") { // noticed at the next key
-		line = cause.ContextMark.Line
-	}
-	if last := 1 + bytes.Count(bytes.TrimRight(data, "\r\n"), []byte("\n")); line > last { // something was left open
-		line = min(cmp.Or(cause.ContextMark.Line, last), last)
-	}
-
-	message := "invalid YAML: " + strings.TrimSpace(beforeQuotedWord().FindString(cause.Message))
-	if line == 0 {
-		return errors.New(message)
-	}
-	return &lineError{line, message}
-}
-
 // parseYAML returns the top-level mapping of a document. Its errors never quote the document.
 func parseYAML(data []byte) (*yaml.Node, error) {
 	var doc yaml.Node
 	if err := yaml.Unmarshal(data, &doc); err != nil {
-		return nil, syntaxError(data, err)
+		line, problem := yamlsyntax.Locate(string(data))
+		return nil, &lineError{line, "invalid YAML: " + strings.TrimSpace(beforeQuotedWord().FindString(problem))}
 	}
 	if len(doc.Content) == 0 || doc.Content[0].Kind != yaml.MappingNode {
 		return nil, ErrUnrelated

@@ -12,6 +12,8 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v4"
+
+	"zlog/internal/base/yamlsyntax"
 )
 
 // Config extends the built-in redaction rules with a user's patterns, keys and exceptions.
@@ -68,6 +70,9 @@ func Load(name string, data []byte) (*Config, error) {
 	decoder := yaml.NewDecoder(bytes.NewReader(data))
 	decoder.KnownFields(true)
 	if err := decoder.Decode(config); err != nil && !errors.Is(err, io.EOF) {
+		if line, problem := yamlsyntax.Locate(string(data)); line > 0 {
+			return nil, fmt.Errorf("%s: line %d: %s", name, line, problem)
+		}
 		return nil, fmt.Errorf("%s: %s", name, plainYAMLError.Replace(err.Error()))
 	}
 

@@ -69,6 +69,7 @@ func TestInput_BadFileIsNamedAndTheRestIsDiagnosed(t *testing.T) {
 	cases := []struct{ name, content, want string }{
 		{"colon.yml", config + "x:1\n\ny: 2\n", "colon.yml:23: invalid YAML"},
 		{"bad.yml", config + "x: [\n", "bad.yml:23: invalid YAML"},
+		{"quote.yml", config + "x: 'a\ny: 2\nz: 'b'\n", "quote.yml:23: invalid YAML"},
 		{"bad.yml", strings.Replace(config, "v: 3", "v: 2", 1), "bad.yml:1: unsupported configuration version"},
 		{"bad.yml", config + strings.Repeat("# padding\n", 1<<17), "bad.yml: larger than 1 MiB"},
 		{"bad.pem", chain[:200], "bad.pem:1: truncated certificate"},
