@@ -127,6 +127,66 @@ func TestPlatformOutput_HungTask(t *testing.T) {
 	}
 }
 
+// routerLines returns a router's journal for each of some minutes after 09:00. Its lines prove no work.
+func routerLines(tag string, from, to int) (text string) {
+	for minute := from; minute <= to; minute++ {
+		text += fmt.Sprintf(`2026-11-22T09:%02[1]d:00+0000 gw %[2]s: {"file":"github.com/openziti/ziti/router/link/link_registry.go:9",`+
+			`"level":"info","msg":"link already known","time":"2026-11-22T09:%02[1]d:00Z"}`+"\n", minute, tag)
+	}
+	return text
+}
+
+func TestPlatformOutput_ParentOfHungTask(t *testing.T) {
+	t.Parallel()
+	reports := func(task int, details string) (text string) {
+		for i := range 5 {
+			prefix := fmt.Sprintf("2026-11-22T09:%02d:30+0000 gw kernel: ", 12+2*i)
+			text += fmt.Sprintf("%sINFO: task ziti:%d blocked for more than %d seconds.\n", prefix, task, 122*(i+1))
+			text += fmt.Sprintf("%stask:ziti            state:D stack:%s flags:0x00004002\n", prefix, details)
+		}
+		return text
+	}
+	command := reports(4242, "0     pid:4242  tgid:4240  ppid:3111  ")
+	service := reports(815, "0     pid:815   tgid:812   ppid:1     ")
+
+	for name, c := range map[string]struct{ journal, want string }{
+		"a shell":                 {routerLines("ziti[812]", 0, 10) + command, "^✔"},
+		"a shell, before Linux 6": {routerLines("ziti[812]", 0, 10) + reports(4242, "    0 pid: 4242 ppid:  3111"), "^✔"},
+		"systemd":                 {routerLines("ziti[812]", 0, 10) + service, "^✘.*hung task"},
+		"one of each":             {routerLines("ziti[812]", 0, 10) + command + service, "^✘.*hung task"},
+		"a container's runtime":   {routerLines("3fa9c01b22de[700]", 0, 10) + command, "^✘.*hung task"},
+		"the node has no log":     {command, "^✘.*hung task"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			journal := strings.Join(slices.Sorted(strings.Lines(c.journal)), "")
+			zlogtest.CheckText(t, answerToFiles(t, map[string]string{"gw.log": journal}), c.want, "")
+		})
+	}
+}
+
+func TestPlatformOutput_KernelLineGoesToItsExecutable(t *testing.T) {
+	t.Parallel()
+	const kernel = "2026-11-22T09:%02d:30+0000 gw kernel: %s"
+	stall := fmt.Sprintf(kernel, 2, "INFO: task ziti-edge-tunne:640 blocked for more than 122 seconds.\n")
+	kill := fmt.Sprintf(kernel, 20, kernelKill)
+	router := routerLines("ziti[812]", 0, 20)
+	tunneler := "2026-11-22T09:00:00+0000 gw ziti-edge-tunnel[640]: " + uptimeLine(640, 60_000, hostedDial("wiki", 30_000))
+
+	for name, c := range map[string]struct {
+		files map[string]string
+		want  string
+	}{
+		"after a tunneler's stall":      {map[string]string{"kernel.log": stall + kill, "r.log": router, "t.log": tunneler}, "^✘ Router gw"},
+		"the tunneler's file is first":  {map[string]string{"a.log": tunneler, "kernel.log": kill, "r.log": router}, "^✘ Router gw"},
+		"the killed process has no log": {map[string]string{"gw.log": tunneler + kill}, `^✘.*OOM killer \(gw \(ziti\)\)`},
+		"nor has a killed tunneler": {
+			map[string]string{"gw.log": router + strings.Replace(kill, "812 (ziti)", "640 (ziti-edge-tunne)", 1)},
+			`^✘.*OOM killer \(gw \(ziti-edge-tunnel\)\)`},
+	} {
+		t.Run(name, func(t *testing.T) { zlogtest.CheckText(t, answerToFiles(t, c.files), c.want, "") })
+	}
+}
+
 func TestPlatformOutput_StoppedUnitIsASign(t *testing.T) {
 	t.Parallel()
 	status := func(unit, enabled, state string) string {

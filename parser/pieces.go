@@ -32,6 +32,7 @@ type piece struct {
 	program     programInfo
 	process     string // the first executable that was recognized
 	mixed       bool
+	isService   bool     // see diagnosis.Stream.IsService
 	units       []string // see diagnosis.Stream.Units
 	envelope    diagnosis.Envelope
 	wrapper     wrapperKind
@@ -234,6 +235,7 @@ func (ps *pieceSet) summarize(isZoneGiven bool) []diagnosis.Stream {
 			LastRun:     p.clock.run(),
 			Dump:        dump,
 			Units:       p.units,
+			IsService:   p.isService,
 			SetBacks:    p.setBacks,
 			Envelope:    p.envelope,
 		}

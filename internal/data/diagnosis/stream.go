@@ -33,6 +33,10 @@ type Stream struct {
 	Dump        DumpEnds    `json:"-"`
 	Device      Device      `json:"-"`
 
+	// IsService is set if the journal tags its records with "ziti", as it does when systemd itself runs that executable.
+	// The records of a script or a container have the name of that.
+	IsService bool `json:"-"`
+
 	ZoneBasis ZoneBasis    `json:"-"`
 	Prefix    *PrefixClock `json:"prefix,omitempty"` // set if its records have a journal's prefix that names no zone
 
@@ -41,6 +45,12 @@ type Stream struct {
 	UndatedRun *Run      `json:"-"`                 // at its first line
 	LastRun    Run       `json:"last_run,omitzero"` // at its last line, if the start is known
 }
+
+// The values of Stream.Process that the kernel tells apart.
+const (
+	TunnelerExecutable = "ziti-edge-tunnel"
+	ZitiExecutable     = "ziti" // any other, for the kernel's lines that do not show which
+)
 
 // RecordSpan returns the times of the first and the last record, to the millisecond. Unlike First and Last, it ignores
 // the lines of a supervisor such as systemd, unless s was restored from saved state.

@@ -72,8 +72,9 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 	}
 	for _, st := range c.order {
 		source := sources[st.Key.Source]
-		st.Supervisor = source != nil && source.Events == 0
 		st.Pieces = []*streams.Piece{plan.Piece(st.Key.Source, st.Key.Stream)}
+		isAboutSilentProgram := st.Pieces[0].Records == 0 && st.Log().Process != ""
+		st.Supervisor = source != nil && source.Events == 0 || isAboutSilentProgram
 		c.extendToPiece(st)
 
 		// Output such as that of dmesg was collected with the log that it is joined to, and so covers as long.

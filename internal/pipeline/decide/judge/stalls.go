@@ -15,7 +15,7 @@ import (
 )
 
 // The kernel reports a blocked task every two minutes, and has one name for a controller, a router and the ziti CLI. So
-// a report is about its node only if that node stopped working.
+// a report is about its node only if that node stopped working, and could be the task.
 
 // isStall reports whether m is the kernel's report of a blocked task.
 func isStall(m *event.Match) bool { return m.Capture(capture.Blocked) != "" }
@@ -26,7 +26,8 @@ func isSingleStall(lines []*event.Match) bool {
 	return isStall(lines[0]) && len(health.SplitAtGaps(health.Failures(lines), health.DefaultLimit)) == 1
 }
 
-// withoutOthersStalls drops the reports during which every process that they may be about worked.
+// withoutOthersStalls drops the reports about commands, and those during which every node that they may be about
+// worked.
 func (j *judge) withoutOthersStalls(lines []*event.Match) []*event.Match {
 	if len(lines) == 0 || !isStall(lines[0]) {
 		return lines
@@ -34,11 +35,34 @@ func (j *judge) withoutOthersStalls(lines []*event.Match) []*event.Match {
 
 	isOthers := stallsDuring(lines,
 		func(m *event.Match) [][]time.Time { return generic.Map(j.mayBeStalled(m), j.workTimes) })
-	return slices.DeleteFunc(slices.Clone(lines), func(m *event.Match) bool { return isOthers[m] })
+	isCommand := j.blockedCommands()
+	return slices.DeleteFunc(slices.Clone(lines), func(m *event.Match) bool {
+		return isOthers[m] || isCommand[taskOf(m)]
+	})
 }
 
-// doubtStalls doubts a stall that has no date, or during which its node carried on. If nothing else still
-// fails, it returns found without the stall, which then only withholds the all-clear.
+// A task is a thread on a host.
+type task struct{ host, id string }
+
+func taskOf(m *event.Match) task {
+	return task{diagnosis.StreamHost(m.Stream), m.Capture(capture.BlockedTask)}
+}
+
+// blockedCommands returns the blocked tasks that systemd did not start, on hosts where it runs each node of that name.
+func (j *judge) blockedCommands() map[task]bool {
+	isCommand := map[task]bool{}
+	for _, m := range j.Matches {
+		if parent := m.Capture(capture.BlockedParent); parent != "" && parent != "1" {
+			candidates := j.mayBeStalled(m)
+			isService := func(name string) bool { return j.History.Node(name).IsService() }
+			isCommand[taskOf(m)] = len(candidates) > 0 && generic.Every(candidates, isService)
+		}
+	}
+	return isCommand
+}
+
+// doubtStalls doubts a stall that has no date, that fits no log of its host, or during which its node carried on. If
+// nothing else still fails, it returns found without the stall, which then only withholds the all-clear.
 func (j *judge) doubtStalls(found []*finding.Judged) []*finding.Judged {
 	i := slices.IndexFunc(found, func(c *finding.Judged) bool {
 		return c.Kind == finding.Signature && len(c.Lines) > 0 && isStall(c.Lines[0])
@@ -53,7 +77,10 @@ func (j *judge) doubtStalls(found []*finding.Judged) []*finding.Judged {
 	}
 
 	carriedOn := stallsDuring(c.Lines, func(m *event.Match) [][]time.Time { return [][]time.Time{j.routineTimes(m)} })
-	if !generic.Every(c.Lines, func(m *event.Match) bool { return m.At.IsZero() || carriedOn[m] }) {
+	isDoubtful := func(m *event.Match) bool {
+		return m.At.IsZero() || carriedOn[m] || j.History.Node(m.Node).IsOnlyInKernelLog()
+	}
+	if !generic.Every(c.Lines, isDoubtful) {
 		return found
 	}
 
