@@ -150,18 +150,25 @@ func TestPlatformOutput_ParentOfHungTask(t *testing.T) {
 	service := reports(815, "0     pid:815   tgid:812   ppid:1     ")
 
 	for name, c := range map[string]struct{ journal, want string }{
-		"a shell":                 {routerLines("ziti[812]", 0, 10) + command, "^✔"},
-		"a shell, before Linux 6": {routerLines("ziti[812]", 0, 10) + reports(4242, "    0 pid: 4242 ppid:  3111"), "^✔"},
-		"systemd":                 {routerLines("ziti[812]", 0, 10) + service, "^✘.*hung task"},
-		"one of each":             {routerLines("ziti[812]", 0, 10) + command + service, "^✘.*hung task"},
-		"a container's runtime":   {routerLines("3fa9c01b22de[700]", 0, 10) + command, "^✘.*hung task"},
-		"the node has no log":     {command, "^✘.*hung task"},
+		"a shell":                       {routerLines("ziti[812]", 0, 22) + command, "^✔"},
+		"a shell, in an older kernel":   {routerLines("ziti[812]", 0, 22) + reports(4242, "    0 pid: 4242 ppid:  3111"), "^✔"},
+		"a shell, beside a silent node": {routerLines("ziti[812]", 0, 10) + command, `^\?.*hung task`},
+		"systemd":                       {routerLines("ziti[812]", 0, 10) + service, "^✘.*hung task"},
+		"systemd, and the node logs on": {routerLines("ziti[812]", 0, 22) + service, `^\?.*hung task`},
+		"a user's systemd":              {routerLines("ziti[4240]", 0, 10) + command, "^✘.*hung task"},
+		"one of each":                   {routerLines("ziti[812]", 0, 10) + command + service, "^✘.*hung task"},
+		"a container's runtime":         {routerLines("3fa9c01b22de[700]", 0, 10) + command, "^✘.*hung task"},
+		"the node has no log":           {command, "^✘.*hung task"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			journal := strings.Join(slices.Sorted(strings.Lines(c.journal)), "")
 			zlogtest.CheckText(t, answerToFiles(t, map[string]string{"gw.log": journal}), c.want, "")
 		})
 	}
+
+	container := regexp.MustCompile(`(?m)^[^{]*`).ReplaceAllString(routerLines("ziti[1]", 0, 10), "")
+	files := map[string]string{"gw.log": routerLines("ziti[812]", 0, 22), "kernel.log": command, "docker.log": container}
+	zlogtest.CheckText(t, answerToFiles(t, files), "hung task", "^✔")
 }
 
 func TestPlatformOutput_KernelLineGoesToItsExecutable(t *testing.T) {
@@ -185,6 +192,15 @@ func TestPlatformOutput_KernelLineGoesToItsExecutable(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) { zlogtest.CheckText(t, answerToFiles(t, c.files), c.want, "") })
 	}
+}
+
+func TestPlatformOutput_RefusedUnitIsNotRunning(t *testing.T) {
+	t.Parallel()
+	journal := routerLines("ziti[812]", 0, 5) +
+		"2026-11-22T09:05:10+0000 gw systemd[1]: Dependency failed for ziti-controller.service - OpenZiti Controller.\n"
+
+	_, out, _ := zlogtest.Run(t, journal, "state")
+	zlogtest.CheckText(t, out, `\(ziti-controller\) +- +unknown`, "")
 }
 
 func TestPlatformOutput_StoppedUnitIsASign(t *testing.T) {

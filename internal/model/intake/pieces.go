@@ -78,7 +78,8 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 		c.extendToPiece(st)
 
 		// Output such as that of dmesg was collected with the log that it is joined to, and so covers as long.
-		isOutput := source != nil && st.Pieces[0].Records == 0 && st.Pieces[0].Host == ""
+		p := st.Pieces[0]
+		isOutput := source != nil && p.Records == 0 && (p.Host == "" || p.Process == diagnosis.ZitiExecutable)
 		if isOutput && event.HasDate(st.Last) && !st.Continues {
 			st.Last = event.Later(st.Last, source.Last.Time)
 		}

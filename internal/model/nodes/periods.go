@@ -17,6 +17,9 @@ func (s *Set) FindPeriods() {
 	for _, n := range s.Nodes {
 		s.dateExits(n)
 		process.FindLoops(n.Lifetimes)
+		if n.wasOnlyRefused() {
+			continue
+		}
 		for i := range n.Lifetimes {
 			n.addPeriodsOf(i)
 		}

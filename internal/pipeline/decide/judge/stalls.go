@@ -15,7 +15,7 @@ import (
 )
 
 // The kernel reports a blocked task every two minutes, and has one name for a controller, a router and the ziti CLI. So
-// a report is about its node only if that node stopped working, and could be the task.
+// a report is about its node only if that node stopped working.
 
 // isStall reports whether m is the kernel's report of a blocked task.
 func isStall(m *event.Match) bool { return m.Capture(capture.Blocked) != "" }
@@ -26,42 +26,26 @@ func isSingleStall(lines []*event.Match) bool {
 	return isStall(lines[0]) && len(health.SplitAtGaps(health.Failures(lines), health.DefaultLimit)) == 1
 }
 
-// withoutOthersStalls drops the reports about commands, and those during which every node that they may be about
-// worked.
+// withoutOthersStalls drops the reports during which every node that they may be about worked. If the task looks like a
+// command, it is enough that they carried on.
 func (j *judge) withoutOthersStalls(lines []*event.Match) []*event.Match {
 	if len(lines) == 0 || !isStall(lines[0]) {
 		return lines
 	}
 
-	isOthers := stallsDuring(lines,
-		func(m *event.Match) [][]time.Time { return generic.Map(j.mayBeStalled(m), j.workTimes) })
-	isCommand := j.blockedCommands()
+	tasks := j.blockedTasks()
+	isOthers := stallsDuring(lines, func(m *event.Match) [][]time.Time {
+		return generic.Map(j.mayBeStalled(m), j.workTimes)
+	})
+	carriedOn := stallsDuring(lines, func(m *event.Match) [][]time.Time {
+		return generic.Map(j.mayBeStalled(m), j.routineTimes)
+	})
 	return slices.DeleteFunc(slices.Clone(lines), func(m *event.Match) bool {
-		return isOthers[m] || isCommand[taskOf(m)]
+		return isOthers[m] || carriedOn[m] && tasks.looksLikeCommand(m)
 	})
 }
 
-// A task is a thread on a host.
-type task struct{ host, id string }
-
-func taskOf(m *event.Match) task {
-	return task{diagnosis.StreamHost(m.Stream), m.Capture(capture.BlockedTask)}
-}
-
-// blockedCommands returns the blocked tasks that systemd did not start, on hosts where it runs each node of that name.
-func (j *judge) blockedCommands() map[task]bool {
-	isCommand := map[task]bool{}
-	for _, m := range j.Matches {
-		if parent := m.Capture(capture.BlockedParent); parent != "" && parent != "1" {
-			candidates := j.mayBeStalled(m)
-			isService := func(name string) bool { return j.History.Node(name).IsService() }
-			isCommand[taskOf(m)] = len(candidates) > 0 && generic.Every(candidates, isService)
-		}
-	}
-	return isCommand
-}
-
-// doubtStalls doubts a stall that has no date, that fits no log of its host, or during which its node carried on. If
+// doubtStalls doubts a stall that has no date, that looks like a command, or during which its node carried on. If
 // nothing else still fails, it returns found without the stall, which then only withholds the all-clear.
 func (j *judge) doubtStalls(found []*finding.Judged) []*finding.Judged {
 	i := slices.IndexFunc(found, func(c *finding.Judged) bool {
@@ -76,10 +60,11 @@ func (j *judge) doubtStalls(found []*finding.Judged) []*finding.Judged {
 		return found
 	}
 
-	carriedOn := stallsDuring(c.Lines, func(m *event.Match) [][]time.Time { return [][]time.Time{j.routineTimes(m)} })
-	isDoubtful := func(m *event.Match) bool {
-		return m.At.IsZero() || carriedOn[m] || j.History.Node(m.Node).IsOnlyInKernelLog()
-	}
+	carriedOn := stallsDuring(c.Lines, func(m *event.Match) [][]time.Time {
+		return [][]time.Time{j.routineTimes(m.Node)}
+	})
+	tasks := j.blockedTasks()
+	isDoubtful := func(m *event.Match) bool { return m.At.IsZero() || carriedOn[m] || tasks.looksLikeCommand(m) }
 	if !generic.Every(c.Lines, isDoubtful) {
 		return found
 	}
@@ -132,12 +117,12 @@ func (j *judge) workTimes(node string) []time.Time {
 	return j.Dials.SuccessesOn(node)
 }
 
-// routineTimes returns the times, in order, at which the node of a report worked or logged an info line. A controller
-// whose disk hangs can still serve reads, so such lines do not prove that it works.
-func (j *judge) routineTimes(report *event.Match) []time.Time {
-	times := slices.Clone(j.workTimes(report.Node))
+// routineTimes returns the times, in order, at which a node worked or logged an info line. A controller whose disk
+// hangs can still serve reads, so such lines do not prove that it works.
+func (j *judge) routineTimes(node string) []time.Time {
+	times := slices.Clone(j.workTimes(node))
 	for _, m := range j.Matches {
-		if m.Node == report.Node && m.Level == event.LevelInfo && m.Effect == "" && !m.InShutdown && !isStall(m) {
+		if m.Node == node && m.Level == event.LevelInfo && m.Effect == "" && !m.InShutdown && !isStall(m) {
 			times = append(times, m.At, m.LastAt)
 		}
 	}
