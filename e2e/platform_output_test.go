@@ -99,6 +99,10 @@ func TestPlatformOutput_HungTask(t *testing.T) {
 		"another program is blocked": {
 			journal(dials(0, 71), strings.ReplaceAll(reports(inJournal, 2, 5), "ziti-edge-tunne", "ziti")),
 			`^\?.*hung task`, ""},
+		"it was, long ago": {
+			map[string]string{
+				"kernel.log": strings.ReplaceAll(reports(inJournal, 2, 5), "ziti-edge-tunne", "ziti"), "gw.log": dials(0, 200),
+			}, "^●.*hung task", ""},
 		"it only logs meanwhile": {journal(dials(0, 60), reports(inJournal, 2, 5), routine), `^\?.*hung task`, ""},
 		"dmesg has no dates":     {beside(reports(undated, 2, 5), dials(0, 60)), `^\?.*hung task.*without a date`, ""},
 		"and dials fail": {
@@ -127,48 +131,13 @@ func TestPlatformOutput_HungTask(t *testing.T) {
 	}
 }
 
-// routerLines returns a router's journal for each of some minutes after 09:00. Its lines prove no work.
-func routerLines(tag string, from, to int) (text string) {
+// routerLines returns a router's journal for each of some minutes after 09:00.
+func routerLines(from, to int) (text string) {
 	for minute := from; minute <= to; minute++ {
-		text += fmt.Sprintf(`2026-11-22T09:%02[1]d:00+0000 gw %[2]s: {"file":"github.com/openziti/ziti/router/link/link_registry.go:9",`+
-			`"level":"info","msg":"link already known","time":"2026-11-22T09:%02[1]d:00Z"}`+"\n", minute, tag)
+		text += fmt.Sprintf(`2026-11-22T09:%02[1]d:00+0000 gw ziti[812]: {"file":"github.com/openziti/ziti/router/link/link_registry.go:9",`+
+			`"level":"info","msg":"link already known","time":"2026-11-22T09:%02[1]d:00Z"}`+"\n", minute)
 	}
 	return text
-}
-
-func TestPlatformOutput_ParentOfHungTask(t *testing.T) {
-	t.Parallel()
-	reports := func(task int, details string) (text string) {
-		for i := range 5 {
-			prefix := fmt.Sprintf("2026-11-22T09:%02d:30+0000 gw kernel: ", 12+2*i)
-			text += fmt.Sprintf("%sINFO: task ziti:%d blocked for more than %d seconds.\n", prefix, task, 122*(i+1))
-			text += fmt.Sprintf("%stask:ziti            state:D stack:%s flags:0x00004002\n", prefix, details)
-		}
-		return text
-	}
-	command := reports(4242, "0     pid:4242  tgid:4240  ppid:3111  ")
-	service := reports(815, "0     pid:815   tgid:812   ppid:1     ")
-
-	for name, c := range map[string]struct{ journal, want string }{
-		"a shell":                       {routerLines("ziti[812]", 0, 22) + command, "^✔"},
-		"a shell, in an older kernel":   {routerLines("ziti[812]", 0, 22) + reports(4242, "    0 pid: 4242 ppid:  3111"), "^✔"},
-		"a shell, beside a silent node": {routerLines("ziti[812]", 0, 10) + command, `^\?.*hung task`},
-		"systemd":                       {routerLines("ziti[812]", 0, 10) + service, "^✘.*hung task"},
-		"systemd, and the node logs on": {routerLines("ziti[812]", 0, 22) + service, `^\?.*hung task`},
-		"a user's systemd":              {routerLines("ziti[4240]", 0, 10) + command, "^✘.*hung task"},
-		"one of each":                   {routerLines("ziti[812]", 0, 10) + command + service, "^✘.*hung task"},
-		"a container's runtime":         {routerLines("3fa9c01b22de[700]", 0, 10) + command, "^✘.*hung task"},
-		"the node has no log":           {command, "^✘.*hung task"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			journal := strings.Join(slices.Sorted(strings.Lines(c.journal)), "")
-			zlogtest.CheckText(t, answerToFiles(t, map[string]string{"gw.log": journal}), c.want, "")
-		})
-	}
-
-	container := regexp.MustCompile(`(?m)^[^{]*`).ReplaceAllString(routerLines("ziti[1]", 0, 10), "")
-	files := map[string]string{"gw.log": routerLines("ziti[812]", 0, 22), "kernel.log": command, "docker.log": container}
-	zlogtest.CheckText(t, answerToFiles(t, files), "hung task", "^✔")
 }
 
 func TestPlatformOutput_KernelLineGoesToItsExecutable(t *testing.T) {
@@ -176,7 +145,8 @@ func TestPlatformOutput_KernelLineGoesToItsExecutable(t *testing.T) {
 	const kernel = "2026-11-22T09:%02d:30+0000 gw kernel: %s"
 	stall := fmt.Sprintf(kernel, 2, "INFO: task ziti-edge-tunne:640 blocked for more than 122 seconds.\n")
 	kill := fmt.Sprintf(kernel, 20, kernelKill)
-	router := routerLines("ziti[812]", 0, 20)
+	router := routerLines(0, 20)
+	controller := strings.NewReplacer("[812]", "[700]", "router/link", "controller/network").Replace(router)
 	tunneler := "2026-11-22T09:00:00+0000 gw ziti-edge-tunnel[640]: " + uptimeLine(640, 60_000, hostedDial("wiki", 30_000))
 
 	for name, c := range map[string]struct {
@@ -185,10 +155,12 @@ func TestPlatformOutput_KernelLineGoesToItsExecutable(t *testing.T) {
 	}{
 		"after a tunneler's stall":      {map[string]string{"kernel.log": stall + kill, "r.log": router, "t.log": tunneler}, "^✘ Router gw"},
 		"the tunneler's file is first":  {map[string]string{"a.log": tunneler, "kernel.log": kill, "r.log": router}, "^✘ Router gw"},
-		"the killed process has no log": {map[string]string{"gw.log": tunneler + kill}, `^✘.*OOM killer \(gw \(ziti\)\)`},
+		"the killed process has no log": {map[string]string{"gw.log": tunneler + kill}, `^✘ gw \(ziti\) ran out`},
+		"it may be either of two": {
+			map[string]string{"c.log": controller, "kernel.log": kill, "r.log": router}, `^✘ gw \(ziti\) ran out`},
 		"nor has a killed tunneler": {
 			map[string]string{"gw.log": router + strings.Replace(kill, "812 (ziti)", "640 (ziti-edge-tunne)", 1)},
-			`^✘.*OOM killer \(gw \(ziti-edge-tunnel\)\)`},
+			`^✘ gw \(ziti-edge-tunnel\) ran out`},
 	} {
 		t.Run(name, func(t *testing.T) { zlogtest.CheckText(t, answerToFiles(t, c.files), c.want, "") })
 	}
@@ -196,7 +168,7 @@ func TestPlatformOutput_KernelLineGoesToItsExecutable(t *testing.T) {
 
 func TestPlatformOutput_RefusedUnitIsNotRunning(t *testing.T) {
 	t.Parallel()
-	journal := routerLines("ziti[812]", 0, 5) +
+	journal := routerLines(0, 5) +
 		"2026-11-22T09:05:10+0000 gw systemd[1]: Dependency failed for ziti-controller.service - OpenZiti Controller.\n"
 
 	_, out, _ := zlogtest.Run(t, journal, "state")

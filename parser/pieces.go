@@ -32,7 +32,6 @@ type piece struct {
 	program     programInfo
 	process     string // the first executable that was recognized
 	mixed       bool
-	servicePID  string   // see diagnosis.Stream.ServicePID
 	units       []string // see diagnosis.Stream.Units
 	envelope    diagnosis.Envelope
 	wrapper     wrapperKind
@@ -235,7 +234,6 @@ func (ps *pieceSet) summarize(isZoneGiven bool) []diagnosis.Stream {
 			LastRun:     p.clock.run(),
 			Dump:        dump,
 			Units:       p.units,
-			ServicePID:  p.servicePID,
 			SetBacks:    p.setBacks,
 			Envelope:    p.envelope,
 		}

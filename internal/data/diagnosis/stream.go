@@ -33,10 +33,6 @@ type Stream struct {
 	Dump        DumpEnds    `json:"-"`
 	Device      Device      `json:"-"`
 
-	// ServicePID is the ID of its last process, if the journal tags its records with "ziti". That is usually a service
-	// of systemd, since the records of a script or a container have the name of that.
-	ServicePID string `json:"-"`
-
 	ZoneBasis ZoneBasis    `json:"-"`
 	Prefix    *PrefixClock `json:"prefix,omitempty"` // set if its records have a journal's prefix that names no zone
 

@@ -46,10 +46,6 @@ func (hist *History) IsPlatformOutput(name string) bool {
 		return false
 	}
 
-	if n.IsOnlyInKernelLog() {
-		return true
-	}
-
 	name = diagnosis.Unmarked(name)
 	isNameless := name == diagnosis.ThisNode || hist.hasAccidentalName(n)
 	return isNameless && (n.Streams[0].IsDmesg() || !diagnosis.SaysRole(name, n.Kind()))

@@ -55,8 +55,10 @@ func (c *Collector) Arrange(overlaps streams.Overlaps) *Logs {
 // writers still count as nodes, and appends a stream that resumes another to that one.
 func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 	pieces := map[streams.Log]int{}
+	lastOnHost := map[string]time.Time{}
 	for _, p := range plan.Pieces {
 		pieces[p.Log]++
+		lastOnHost[p.Host] = event.Later(lastOnHost[p.Host], p.Last)
 	}
 	for _, p := range plan.Pieces {
 		isNode := p.Kind != "" && len(pieces) > 1
@@ -78,10 +80,12 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 		c.extendToPiece(st)
 
 		// Output such as that of dmesg was collected with the log that it is joined to, and so covers as long.
-		p := st.Pieces[0]
-		isOutput := source != nil && p.Records == 0 && (p.Host == "" || p.Process == diagnosis.ZitiExecutable)
+		isOutput := source != nil && st.Pieces[0].Records == 0 && st.Pieces[0].Host == ""
 		if isOutput && event.HasDate(st.Last) && !st.Continues {
 			st.Last = event.Later(st.Last, source.Last.Time)
+		}
+		if st.Pieces[0].Process == diagnosis.ZitiExecutable && !st.Continues { // likewise with the logs of its host
+			st.Last = event.Later(st.Last, lastOnHost[st.Log().Host])
 		}
 	}
 

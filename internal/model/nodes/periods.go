@@ -17,7 +17,7 @@ func (s *Set) FindPeriods() {
 	for _, n := range s.Nodes {
 		s.dateExits(n)
 		process.FindLoops(n.Lifetimes)
-		if n.wasOnlyRefused() {
+		if n.isOnlyMentioned() {
 			continue
 		}
 		for i := range n.Lifetimes {

@@ -26,27 +26,19 @@ func isSingleStall(lines []*event.Match) bool {
 	return isStall(lines[0]) && len(health.SplitAtGaps(health.Failures(lines), health.DefaultLimit)) == 1
 }
 
-// withoutOthersStalls drops the reports during which every node that they may be about worked. If the task looks like a
-// command, it is enough that they carried on.
+// withoutOthersStalls drops the reports during which every process that they may be about worked.
 func (j *judge) withoutOthersStalls(lines []*event.Match) []*event.Match {
 	if len(lines) == 0 || !isStall(lines[0]) {
 		return lines
 	}
 
-	tasks := j.blockedTasks()
-	isOthers := stallsDuring(lines, func(m *event.Match) [][]time.Time {
-		return generic.Map(j.mayBeStalled(m), j.workTimes)
-	})
-	carriedOn := stallsDuring(lines, func(m *event.Match) [][]time.Time {
-		return generic.Map(j.mayBeStalled(m), j.routineTimes)
-	})
-	return slices.DeleteFunc(slices.Clone(lines), func(m *event.Match) bool {
-		return isOthers[m] || carriedOn[m] && tasks.looksLikeCommand(m)
-	})
+	isOthers := stallsDuring(lines,
+		func(m *event.Match) [][]time.Time { return generic.Map(j.mayBeStalled(m), j.workTimes) })
+	return slices.DeleteFunc(slices.Clone(lines), func(m *event.Match) bool { return isOthers[m] })
 }
 
-// doubtStalls doubts a stall that has no date, that looks like a command, or during which its node carried on. If
-// nothing else still fails, it returns found without the stall, which then only withholds the all-clear.
+// doubtStalls doubts a stall that has no date, or during which its node carried on. If nothing else still
+// fails, it returns found without the stall, which then only withholds the all-clear.
 func (j *judge) doubtStalls(found []*finding.Judged) []*finding.Judged {
 	i := slices.IndexFunc(found, func(c *finding.Judged) bool {
 		return c.Kind == finding.Signature && len(c.Lines) > 0 && isStall(c.Lines[0])
@@ -60,12 +52,9 @@ func (j *judge) doubtStalls(found []*finding.Judged) []*finding.Judged {
 		return found
 	}
 
-	carriedOn := stallsDuring(c.Lines, func(m *event.Match) [][]time.Time {
-		return [][]time.Time{j.routineTimes(m.Node)}
-	})
-	tasks := j.blockedTasks()
-	isDoubtful := func(m *event.Match) bool { return m.At.IsZero() || carriedOn[m] || tasks.looksLikeCommand(m) }
-	if !generic.Every(c.Lines, isDoubtful) {
+	carriedOn := stallsDuring(c.Lines,
+		func(m *event.Match) [][]time.Time { return generic.Map(j.nodesBeside(m), j.routineTimes) })
+	if !generic.Every(c.Lines, func(m *event.Match) bool { return m.At.IsZero() || carriedOn[m] }) {
 		return found
 	}
 
@@ -83,6 +72,21 @@ func (j *judge) doubtStalls(found []*finding.Judged) []*finding.Judged {
 func (j *judge) mayBeStalled(m *event.Match) (names []string) {
 	for _, n := range j.History.Nodes {
 		if n.MayBeStalled(m) {
+			names = append(names, n.Name)
+		}
+	}
+	return names
+}
+
+// nodesBeside returns the node of a report or, if the report fits no single node, those that log on its host.
+func (j *judge) nodesBeside(report *event.Match) (names []string) {
+	host := diagnosis.StreamHost(report.Stream)
+	if host == "" || !j.History.Node(report.Node).IsPlatformOutput() {
+		return []string{report.Node}
+	}
+
+	for _, n := range j.History.Nodes {
+		if !n.IsPlatformOutput() && n.Streams[0].Log().Host == host {
 			names = append(names, n.Name)
 		}
 	}
