@@ -20,6 +20,7 @@ func TestSyntaxError_IsReportedAtItsLine(t *testing.T) {
 		"an open quote":      "    title: 'Failed",
 		"a quote never shut": `    title: "Failed`,
 		"an apostrophe":      "    title: 'It's full'",
+		"stray returns":      "    title: 'A'\r\r\r\r    meaning: 'Failed",
 		"an open brace":      "    when: {msg: a",
 		"an action":          "    command: @restart it",
 		"a bad escape":       `    title: "a\d"`,

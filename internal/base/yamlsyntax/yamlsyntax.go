@@ -25,14 +25,17 @@ func Locate(text string) (line int, problem string) {
 		return 0, ""
 	}
 
-	line = 1 + sort.Search(len(lines)-1, func(i int) bool {
-		err := parseFirst(i + 1)
-		return err != nil && err.Message == whole.Message && err.ContextMark == whole.ContextMark
-	})
+	firstLike := func(want *yaml.LoadError, end int) int {
+		return 1 + sort.Search(end-1, func(i int) bool {
+			err := parseFirst(i + 1)
+			return err != nil && err.Message == want.Message && err.ContextMark == want.ContextMark
+		})
+	}
+	line = firstLike(whole, len(lines)-1)
 
 	// A quote or a bracket that was left open swallows what follows, and only a later line is invalid.
 	if before := parseFirst(line - 1); before != nil && isLeftOpen(before) {
-		return before.ContextMark.Line, before.Message
+		return firstLike(before, line-1), before.Message
 	}
 	return line, whole.Message
 }

@@ -55,10 +55,8 @@ func (c *Collector) Arrange(overlaps streams.Overlaps) *Logs {
 // writers still count as nodes, and appends a stream that resumes another to that one.
 func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 	pieces := map[streams.Log]int{}
-	lastOnHost := map[string]time.Time{}
 	for _, p := range plan.Pieces {
 		pieces[p.Log]++
-		lastOnHost[p.Host] = event.Later(lastOnHost[p.Host], p.Last)
 	}
 	for _, p := range plan.Pieces {
 		isNode := p.Kind != "" && len(pieces) > 1
@@ -74,18 +72,14 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 	}
 	for _, st := range c.order {
 		source := sources[st.Key.Source]
+		st.Supervisor = source != nil && source.Events == 0
 		st.Pieces = []*streams.Piece{plan.Piece(st.Key.Source, st.Key.Stream)}
-		isAboutSilentProgram := st.Pieces[0].Records == 0 && st.Log().Process != ""
-		st.Supervisor = source != nil && source.Events == 0 || isAboutSilentProgram
 		c.extendToPiece(st)
 
 		// Output such as that of dmesg was collected with the log that it is joined to, and so covers as long.
 		isOutput := source != nil && st.Pieces[0].Records == 0 && st.Pieces[0].Host == ""
 		if isOutput && event.HasDate(st.Last) && !st.Continues {
 			st.Last = event.Later(st.Last, source.Last.Time)
-		}
-		if st.Pieces[0].Process == diagnosis.ZitiExecutable && !st.Continues { // likewise with the logs of its host
-			st.Last = event.Later(st.Last, lastOnHost[st.Log().Host])
 		}
 	}
 

@@ -52,8 +52,7 @@ func (j *judge) doubtStalls(found []*finding.Judged) []*finding.Judged {
 		return found
 	}
 
-	carriedOn := stallsDuring(c.Lines,
-		func(m *event.Match) [][]time.Time { return generic.Map(j.nodesBeside(m), j.routineTimes) })
+	carriedOn := stallsDuring(c.Lines, func(m *event.Match) [][]time.Time { return [][]time.Time{j.routineTimes(m)} })
 	if !generic.Every(c.Lines, func(m *event.Match) bool { return m.At.IsZero() || carriedOn[m] }) {
 		return found
 	}
@@ -72,21 +71,6 @@ func (j *judge) doubtStalls(found []*finding.Judged) []*finding.Judged {
 func (j *judge) mayBeStalled(m *event.Match) (names []string) {
 	for _, n := range j.History.Nodes {
 		if n.MayBeStalled(m) {
-			names = append(names, n.Name)
-		}
-	}
-	return names
-}
-
-// nodesBeside returns the node of a report or, if the report fits no single node, those that log on its host.
-func (j *judge) nodesBeside(report *event.Match) (names []string) {
-	host := diagnosis.StreamHost(report.Stream)
-	if host == "" || !j.History.Node(report.Node).IsPlatformOutput() {
-		return []string{report.Node}
-	}
-
-	for _, n := range j.History.Nodes {
-		if !n.IsPlatformOutput() && n.Streams[0].Log().Host == host {
 			names = append(names, n.Name)
 		}
 	}
@@ -121,12 +105,12 @@ func (j *judge) workTimes(node string) []time.Time {
 	return j.Dials.SuccessesOn(node)
 }
 
-// routineTimes returns the times, in order, at which a node worked or logged an info line. A controller whose disk
-// hangs can still serve reads, so such lines do not prove that it works.
-func (j *judge) routineTimes(node string) []time.Time {
-	times := slices.Clone(j.workTimes(node))
+// routineTimes returns the times, in order, at which the node of a report worked or logged an info line. A controller
+// whose disk hangs can still serve reads, so such lines do not prove that it works.
+func (j *judge) routineTimes(report *event.Match) []time.Time {
+	times := slices.Clone(j.workTimes(report.Node))
 	for _, m := range j.Matches {
-		if m.Node == node && m.Level == event.LevelInfo && m.Effect == "" && !m.InShutdown && !isStall(m) {
+		if m.Node == report.Node && m.Level == event.LevelInfo && m.Effect == "" && !m.InShutdown && !isStall(m) {
 			times = append(times, m.At, m.LastAt)
 		}
 	}
