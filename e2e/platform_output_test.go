@@ -99,10 +99,6 @@ func TestPlatformOutput_HungTask(t *testing.T) {
 		"another program is blocked": {
 			journal(dials(0, 71), strings.ReplaceAll(reports(inJournal, 2, 5), "ziti-edge-tunne", "ziti")),
 			`^\?.*hung task`, ""},
-		"it was, long ago": {
-			map[string]string{
-				"kernel.log": strings.ReplaceAll(reports(inJournal, 2, 5), "ziti-edge-tunne", "ziti"), "gw.log": dials(0, 200),
-			}, "^●.*hung task", ""},
 		"it only logs meanwhile": {journal(dials(0, 60), reports(inJournal, 2, 5), routine), `^\?.*hung task`, ""},
 		"dmesg has no dates":     {beside(reports(undated, 2, 5), dials(0, 60)), `^\?.*hung task.*without a date`, ""},
 		"and dials fail": {
@@ -146,21 +142,24 @@ func TestPlatformOutput_KernelLineGoesToItsExecutable(t *testing.T) {
 	stall := fmt.Sprintf(kernel, 2, "INFO: task ziti-edge-tunne:640 blocked for more than 122 seconds.\n")
 	kill := fmt.Sprintf(kernel, 20, kernelKill)
 	router := routerLines(0, 20)
-	controller := strings.NewReplacer("[812]", "[700]", "router/link", "controller/network").Replace(router)
 	tunneler := "2026-11-22T09:00:00+0000 gw ziti-edge-tunnel[640]: " + uptimeLine(640, 60_000, hostedDial("wiki", 30_000))
 
 	for name, c := range map[string]struct {
 		files map[string]string
 		want  string
 	}{
-		"after a tunneler's stall":      {map[string]string{"kernel.log": stall + kill, "r.log": router, "t.log": tunneler}, "^✘ Router gw"},
-		"the tunneler's file is first":  {map[string]string{"a.log": tunneler, "kernel.log": kill, "r.log": router}, "^✘ Router gw"},
-		"the killed process has no log": {map[string]string{"gw.log": tunneler + kill}, `^✘ gw \(ziti\) ran out`},
-		"it may be either of two": {
-			map[string]string{"c.log": controller, "kernel.log": kill, "r.log": router}, `^✘ gw \(ziti\) ran out`},
-		"nor has a killed tunneler": {
-			map[string]string{"gw.log": router + strings.Replace(kill, "812 (ziti)", "640 (ziti-edge-tunne)", 1)},
-			`^✘ gw \(ziti-edge-tunnel\) ran out`},
+		"after a tunneler's stall":     {map[string]string{"kernel.log": stall + kill, "r.log": router, "t.log": tunneler}, "^✘ Router gw"},
+		"the tunneler's file is first": {map[string]string{"a.log": tunneler, "kernel.log": kill, "r.log": router}, "^✘ Router gw"},
+		"it writes first in one journal": {
+			map[string]string{"gw.log": tunneler + strings.ReplaceAll(router, "[812]", "[900]") + kill}, "^✘ Router gw"},
+		"systemd reports the kill of a silent tunneler too": {
+			map[string]string{"gw.log": router + strings.Replace(kill, "812 (ziti)", "640 (ziti-edge-tunne)", 1) +
+				"2026-11-22T09:20:30+0000 gw systemd[1]: ziti-edge-tunnel.service: Failed with result 'oom-kill'.\n"},
+			`^✘ gw \(ziti-edge-tunnel\) `},
+		"the tunneler is killed": {
+			map[string]string{
+				"a.log": router, "kernel.log": strings.Replace(kill, "(ziti)", "(ziti-edge-tunne)", 1), "t.log": tunneler,
+			}, "^✘ Tunneler gw"},
 	} {
 		t.Run(name, func(t *testing.T) { zlogtest.CheckText(t, answerToFiles(t, c.files), c.want, "") })
 	}

@@ -42,11 +42,17 @@ type Stream struct {
 	LastRun    Run       `json:"last_run,omitzero"` // at its last line, if the start is known
 }
 
-// The values of Stream.Process that the kernel tells apart.
+// The kernel's names for OpenZiti's executables, which it cuts to 15 characters. One of them is the Process of the
+// kernel's lines that show no more than that name.
 const (
-	TunnelerExecutable = "ziti-edge-tunnel"
-	ZitiExecutable     = "ziti" // any other, for the kernel's lines that do not show which
+	KernelNameOfServer   = "ziti"
+	KernelNameOfTunneler = "ziti-edge-tunne"
 )
+
+// IsKernelName reports whether the Process of a stream is only the kernel's name for it.
+func IsKernelName(process string) bool {
+	return process == KernelNameOfServer || process == KernelNameOfTunneler
+}
 
 // RecordSpan returns the times of the first and the last record, to the millisecond. Unlike First and Last, it ignores
 // the lines of a supervisor such as systemd, unless s was restored from saved state.
