@@ -165,6 +165,17 @@ func TestPlatformOutput_KernelLineGoesToItsExecutable(t *testing.T) {
 	}
 }
 
+func TestPlatformOutput_DmesgJoinedToJournal(t *testing.T) {
+	t.Parallel()
+	const systemd = "2026-11-22T09:10:%s+0000 gw systemd[1]: %s\n"
+	dmesg := "[Sun Nov 22 09:10:30 2026] " + kernelKill
+	journal := routerLines(0, 10) + fmt.Sprintf(systemd, "30", "ziti-router.service: Failed with result 'oom-kill'.") +
+		fmt.Sprintf(systemd, "33", "Started ziti-router.service - OpenZiti Router.") + routerLines(11, 59)
+
+	_, out, _ := zlogtest.Run(t, dmesg+journal, "diagnose")
+	zlogtest.CheckText(t, zlogtest.Unwrap(out), "^. Router gw (ran|is running) out of memory", "standard input")
+}
+
 func TestPlatformOutput_RefusedUnitIsNotRunning(t *testing.T) {
 	t.Parallel()
 	journal := routerLines(0, 5) +

@@ -91,7 +91,7 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 				st.First = event.Later(st.First, l.UnobservedUntil)
 				source := sources[st.Key.Source]
 				isPasted := source != nil && source.Format == diagnosis.FormatPlainText // its lines count as records
-				st.Supervisor = st.Supervisor || isPasted && st.IsDmesg()
+				st.Supervisor = st.Supervisor || (isPasted || st.Pieces[0].Records == 0) && st.IsDmesg()
 			}
 		}
 	})

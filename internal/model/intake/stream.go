@@ -21,7 +21,7 @@ type Stream struct {
 	Matches    []*event.Match   // likewise
 	Applied    []Entry          // in log order; see Entry.Omitted
 	failed     map[uint64]bool  // Raft indexes that failed to apply
-	Supervisor bool             // the source has no OpenZiti records, only supervisor output such as systemd's
+	Supervisor bool             // it has no OpenZiti records, only supervisor output such as systemd's
 	Continues  bool             // the source has lines after the time range
 	Stub       bool             // the source ends exactly at the startup line with the ID of the process
 	First      time.Time
