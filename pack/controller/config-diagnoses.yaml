@@ -142,6 +142,7 @@ diagnoses:
         for: not required-configuration or data-dir
       - case: the section has the other version's name
         repair: Rename it to `cluster`, or to `raft` before 1.4, and keep its settings.
+        command: '@edit-config ziti-controller'
         warning: >-
           if this follows an upgrade, back up the data first, which the next start migrates. The cluster is then
           read-only until you upgrade the other members to the same version.
