@@ -2,6 +2,7 @@ package process
 
 import (
 	"cmp"
+	"slices"
 	"sort"
 	"time"
 
@@ -119,11 +120,27 @@ func (c *CrashLoop) add(l *Lifetime) {
 // endWith ends the loop at the start of the next process, unless the log ends before that process has outlived those
 // of the loop. It is then the loop's latest turn.
 func (c *CrashLoop) endWith(next *Lifetime) {
-	if next.Exit == ExitLogEnd && next.Ended.At.Sub(next.From) <= 2*c.longestRun+event.Simultaneous {
+	if next.Exit == ExitLogEnd && !outlives(next.Ended.At.Sub(next.From), c.longestRun) {
 		next.Loop = c
 		return
 	}
 	c.Until = next.From
+}
+
+// outlives reports whether a process of some age has run for clearly longer than those of a loop.
+func outlives(age, longestRun time.Duration) bool { return age > 2*longestRun+event.Simultaneous }
+
+// AwaitsNextCrash reports whether a process of some age is the latest turn of a loop that only its supervisor logs. runs
+// are the durations of the earlier processes, and pause is the time from the last exit to its start. If they were
+// shorter than the pause, the log of a loop would rarely end with a start, so that start is taken for its end.
+func AwaitsNextCrash(runs []time.Duration, pause, age time.Duration) bool {
+	const needed = MinLoopCrashes - 1
+	if len(runs) < needed {
+		return false
+	}
+
+	longest := slices.Max(runs[len(runs)-needed:])
+	return pause < longest && needed*longest <= maxLoopWindow && !outlives(age, longest)
 }
 
 // CrashLoopAt returns the crash loop that the node is in at a time within the period, as reports show it, or nil.

@@ -14,8 +14,8 @@ import (
 
 // withPlatformState corrects the successes around the last exit of a container by its present state.
 func (j *judge) withPlatformState(successes []time.Time, exit *event.Match) []time.Time {
-	// Kubernetes keeps the logs of only two runs, so the history cannot show a loop that it counts.
-	if exit.Capture(capture.Looping) != "" {
+	// Every turn of a loop logs a start. Kubernetes keeps the logs of only two runs, so its own count shows a loop.
+	if exit.Capture(capture.Looping) != "" || j.History.AwaitsNextCrash(exit.Node, exit.LastAt) {
 		return generic.Filter(successes, func(at time.Time) bool { return at.Before(exit.LastAt) })
 	}
 
