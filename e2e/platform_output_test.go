@@ -165,6 +165,63 @@ func TestPlatformOutput_KernelLineGoesToItsExecutable(t *testing.T) {
 	}
 }
 
+// controllerLines returns a controller's journal for each of some minutes after 09:00, on the host of routerLines.
+func controllerLines(from, to int) string {
+	return strings.NewReplacer("[812]", "[700]", "router/link/link_registry", "controller/network/network").
+		Replace(routerLines(from, to))
+}
+
+func TestPlatformOutput_KernelLineOnHostWithTwoServers(t *testing.T) {
+	t.Parallel()
+	const line = "2026-11-22T09:%02d:30+0000 gw %s\n"
+	kill := fmt.Sprintf(line, 20, "kernel: "+strings.TrimSpace(kernelKill))
+	unitKill := fmt.Sprintf(line, 20, "systemd[1]: ziti-router.service: Failed with result 'oom-kill'.")
+	stall := ""
+	for i := range 5 {
+		stall += fmt.Sprintf(line, 23+2*i, fmt.Sprintf("kernel: INFO: task ziti:819 blocked for more than %d seconds.", 122*(i+1)))
+	}
+
+	for name, c := range map[string]struct{ controller, router, kernel, want string }{
+		"the router falls silent": {controllerLines(0, 32), routerLines(0, 20), stall, `^✘ .*hung task\) \(gw \(ziti-router`},
+		"the controller does":     {controllerLines(0, 20), routerLines(0, 32), stall, `^✘ .*hung task\) \(gw \(ziti-controller`},
+		"the router's log had ended long before": {
+			controllerLines(0, 40), routerLines(0, 5), stall, `^✘ .*hung task\) \(gw \(kernel.log`},
+		"systemd names the unit": {controllerLines(0, 40), routerLines(0, 20) + unitKill + routerLines(21, 40), kill, `^. [^·]*gw \(ziti-router`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			files := map[string]string{"a.log": c.controller, "b.log": c.router, "kernel.log": c.kernel}
+			zlogtest.CheckText(t, answerToFiles(t, files), c.want, `^[^·]*ziti-controller[^·]*ziti-router`)
+		})
+	}
+}
+
+func TestPlatformOutput_LoopOfSilentUnit(t *testing.T) {
+	t.Parallel()
+	const line = "2026-11-22T09:%02d:%02d+0000 gw systemd[1]: %s\n"
+	turns := func(count, startSecond int) (text string) {
+		for minute := range count {
+			text += fmt.Sprintf(line, 10+minute, 0, "ziti-edge-tunnel.service: Main process exited, code=exited, status=1/FAILURE") +
+				fmt.Sprintf(line, 10+minute, startSecond, "Started ziti-edge-tunnel.service - Ziti Edge Tunnel.")
+		}
+		return text
+	}
+	restart := fmt.Sprintf(line, 10, 0, "Stopping ziti-edge-tunnel.service - Ziti Edge Tunnel...") +
+		fmt.Sprintf(line, 10, 1, "Started ziti-edge-tunnel.service - Ziti Edge Tunnel.")
+
+	for name, c := range map[string]struct{ journal, want string }{
+		"it ends with a start":          {routerLines(0, 15) + turns(5, 3), `^✘ [^·]*gw \(ziti-edge-tunnel\)`},
+		"the last process stays up":     {routerLines(0, 30) + turns(5, 3), `^● [^·]*gw \(ziti-edge-tunnel\)`},
+		"the others had exited at once": {routerLines(0, 14) + turns(5, 59), "^●"},
+		"two exits are no loop":         {routerLines(0, 12) + turns(2, 3), "^●"},
+		"a clean restart makes no node": {routerLines(0, 10) + restart + routerLines(11, 30), "^✔ No problems found gw "},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, out, _ := zlogtest.Run(t, c.journal, "diagnose")
+			zlogtest.CheckText(t, zlogtest.Unwrap(out), c.want, "")
+		})
+	}
+}
+
 func TestPlatformOutput_DmesgJoinedToJournal(t *testing.T) {
 	t.Parallel()
 	const systemd = "2026-11-22T09:10:%s+0000 gw systemd[1]: %s\n"

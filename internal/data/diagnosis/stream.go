@@ -42,17 +42,22 @@ type Stream struct {
 	LastRun    Run       `json:"last_run,omitzero"` // at its last line, if the start is known
 }
 
-// The kernel's names for OpenZiti's executables, which it cuts to 15 characters. One of them is the Process of the
-// kernel's lines that show no more than that name.
+// The kernel's names for OpenZiti's executables, which it cuts to 15 characters.
 const (
 	KernelNameOfServer   = "ziti"
 	KernelNameOfTunneler = "ziti-edge-tunne"
 )
 
-// IsKernelName reports whether the Process of a stream is only the kernel's name for it.
-func IsKernelName(process string) bool {
-	return process == KernelNameOfServer || process == KernelNameOfTunneler
+// KernelName returns the kernel's name for the Process of a stream.
+func KernelName(process string) string {
+	if strings.HasPrefix(process, KernelNameOfTunneler) {
+		return KernelNameOfTunneler
+	}
+	return KernelNameOfServer
 }
+
+// IsKernelName reports whether the Process of a stream is only the kernel's name for it, because its lines show no more.
+func IsKernelName(process string) bool { return process == KernelName(process) }
 
 // RecordSpan returns the times of the first and the last record, to the millisecond. Unlike First and Last, it ignores
 // the lines of a supervisor such as systemd, unless s was restored from saved state.
