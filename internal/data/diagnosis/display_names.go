@@ -117,9 +117,10 @@ func (r *Result) DisplayNames() DisplayNames {
 			isWanted[Unmarked(m.Name)] = true
 		}
 	}
+	sources := r.indexSources()
 	for i := range nodes {
 		n := &nodes[i]
-		options[n.Name] = r.betterNames(n)
+		options[n.Name] = sources.betterNames(n)
 		for _, option := range options[n.Name] {
 			isWanted[option] = isWanted[option] || !n.Unnamed
 		}
@@ -148,7 +149,7 @@ func (r *Result) DisplayNames() DisplayNames {
 }
 
 // betterNames returns what n could be called, best first. It returns nothing if the operator chose its name.
-func (r *Result) betterNames(n *Node) []string {
+func (x *sourceIndex) betterNames(n *Node) []string {
 	base, qualifier, isQualified := strings.Cut(n.Name, " (")
 	file := ""
 	if len(n.Sources) > 0 && n.Sources[0] != "-" {
@@ -160,17 +161,17 @@ func (r *Result) betterNames(n *Node) []string {
 	switch {
 	case n.DisplayName == n.Name: // it has been renamed already
 	case n.Unnamed:
-		names = append([]string{n.DisplayName, r.onlyHost(n)}, r.fileNames(n)...)
+		names = append([]string{n.DisplayName, x.onlyHost(n)}, x.fileNames(n)...)
 	case n.DisplayName != "": // the name of its identity, or from a saved report
 		names = []string{n.DisplayName}
 	case base == n.ID && n.Address != "": // a member of a cluster, whose ID the operator sees in its list
 	case base == n.ID && slices.Contains(certificateNames, base):
-		names = []string{r.onlyHost(n), r.nameFromFile(n, stem), theController}
-		if r.sharesFirstSource(n) || slices.Contains(toolNames, stem) || genericStem().MatchString(stem) {
+		names = []string{x.onlyHost(n), x.nameFromFile(n, stem), theController}
+		if x.sharesFirstSource(n) || slices.Contains(toolNames, stem) || genericStem().MatchString(stem) {
 			names[1] = ""
 		}
 	case isQualified && qualifier == file+")" && stockName().MatchString(base):
-		names = []string{r.nameFromFile(n, stem)}
+		names = []string{x.nameFromFile(n, stem)}
 	case isQualified:
 		names = []string{ShortName(base) + " (" + qualifier}
 	case n.Name != n.ID || n.HasDefaultID():
@@ -180,43 +181,9 @@ func (r *Result) betterNames(n *Node) []string {
 }
 
 // nameFromFile returns the stem of the file of n if that says what n is, and otherwise the file.
-func (r *Result) nameFromFile(n *Node, stem string) string {
+func (x *sourceIndex) nameFromFile(n *Node, stem string) string {
 	if stem == "" || SaysRole(stem, n.Kind) {
 		return ShortName(stem)
 	}
-	return r.fileNames(n)[0]
-}
-
-// onlyHost returns the deployment, Compose service or host that the sources of n name, or "" unless there is one.
-func (r *Result) onlyHost(n *Node) string {
-	isOwn := make(map[string]bool, len(n.Sources))
-	for _, name := range n.Sources {
-		isOwn[name] = true
-	}
-
-	var hosts []string
-	for _, s := range r.Sources {
-		if !isOwn[s.Name] {
-			continue
-		}
-		for i := range s.Streams {
-			if st := &s.Streams[i]; st.Host != "" && st.Kind == n.Kind {
-				textutil.AppendUnique(&hosts, ShortName(st.Host))
-			}
-		}
-		for _, pod := range s.Pods {
-			textutil.AppendUnique(&hosts, ShortName(pod.Pod))
-		}
-	}
-
-	if len(hosts) != 1 {
-		return ""
-	}
-	return hosts[0]
-}
-
-func (r *Result) sharesFirstSource(n *Node) bool {
-	return len(n.Sources) > 0 && slices.ContainsFunc(r.Nodes, func(other Node) bool {
-		return Unmarked(other.Name) != n.Name && slices.Contains(other.Sources, n.Sources[0])
-	})
+	return x.fileNames(n)[0]
 }

@@ -62,10 +62,11 @@ func rename[T any](r *Result, names DisplayNames, keepsKeys bool, v T) T {
 	}
 
 	rn := renamer{names: names, inSentences: maps.Clone(names), roles: map[string]string{}, keepsKeys: keepsKeys}
+	sources := r.indexSources()
 	for _, n := range r.Nodes {
 		n.Name = Unmarked(n.Name)
 		if names[n.Name] == "" && n.NamedLikeService && len(n.Sources) > 0 {
-			rn.inSentences[n.Name] = r.fileNames(&n)[0]
+			rn.inSentences[n.Name] = sources.fileNames(&n)[0]
 		}
 		if display := rn.inSentences[n.Name]; display != "" && n.isOwnFile(display) {
 			rn.roles[display] = n.role()

@@ -24,12 +24,13 @@ func (r *Result) stepHosts() map[string]string {
 	}
 
 	hosts := map[string]string{}
+	sources := r.indexSources()
 	for i := range r.Nodes {
 		n := &r.Nodes[i]
-		if !hasStep[n.Name] { // onlyHost visits every source
+		if !hasStep[n.Name] {
 			continue
 		}
-		host := cmp.Or(n.StepHost, r.onlyHost(n))
+		host := cmp.Or(n.StepHost, sources.onlyHost(n))
 		if n.Installation == packageInstallation && isOtherName(host, n.Name) {
 			hosts[n.Name] = host
 		}

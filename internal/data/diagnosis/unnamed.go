@@ -55,12 +55,12 @@ const (
 var partSuffix = textutil.LazyRegexp(`-part(\d+)$`)
 
 // fileNames returns how n can be called after its first file, best first.
-func (r *Result) fileNames(n *Node) []string {
+func (x *sourceIndex) fileNames(n *Node) []string {
 	if len(n.Sources) == 0 {
 		return nil
 	}
 
-	file := r.shortestPath(n.Sources[0])
+	file := x.shortestPath(n.Sources[0])
 	if file == "-" {
 		file = standardInput
 	} else if !strings.ContainsAny(file, "./") {
@@ -71,19 +71,6 @@ func (r *Result) fileNames(n *Node) []string {
 		return []string{file + " (part " + part[1] + ")"}
 	}
 	return []string{file, file + " (" + n.role() + ")"}
-}
-
-// shortestPath returns the fewest trailing elements of the path of a source that tell it from those of other nodes.
-func (r *Result) shortestPath(source string) string {
-	elements := strings.FieldsFunc(source, func(c rune) bool { return c == '/' || c == '\\' })
-	for i := len(elements) - 1; i > 0; i-- {
-		end := strings.Join(elements[i:], "/")
-		isAlike := func(other string) bool { return other != source && hasPathEnd(other, end) }
-		if !slices.ContainsFunc(r.Nodes, func(n Node) bool { return slices.ContainsFunc(n.Sources, isAlike) }) {
-			return end
-		}
-	}
-	return strings.Join(elements, "/")
 }
 
 func hasPathEnd(source, end string) bool {

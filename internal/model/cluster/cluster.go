@@ -55,6 +55,7 @@ type Raft struct {
 	resolvedOutages map[*Outage]bool        // cache for outageResolved
 	controllers     func() []*nodes.Node    // nodes.Set.Controllers, computed once
 	setups          func() []setupLog       // findSetupLogs, computed once
+	bootstraps      func() []*event.Match   // findBootstraps, computed once
 }
 
 // memberState is what Raft's lines show about one node.
@@ -106,6 +107,7 @@ func newRaft(set *nodes.Set, commandNames []string) *Raft {
 	}
 	raft.controllers = sync.OnceValue(raft.set.Controllers)
 	raft.setups = sync.OnceValue(raft.findSetupLogs)
+	raft.bootstraps = sync.OnceValue(raft.findBootstraps)
 
 	for _, m := range set.Significant {
 		if raftlog.ShowsPeerContact(m) {

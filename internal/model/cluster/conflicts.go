@@ -198,7 +198,9 @@ func (raft *Raft) addUncomparedFailureFacts(n *nodes.Node) {
 
 // Bootstraps returns, for each controller whose current data comes from a cluster that it bootstrapped, the line that
 // shows it.
-func (raft *Raft) Bootstraps() []*event.Match {
+func (raft *Raft) Bootstraps() []*event.Match { return raft.bootstraps() }
+
+func (raft *Raft) findBootstraps() []*event.Match {
 	var lines []*event.Match
 	for _, n := range raft.set.Nodes {
 		var shown *event.Match

@@ -60,7 +60,7 @@ func (hist *History) emptyStartNear(name string, at time.Time) *event.Match {
 // findRoot compares the root CA of s with that of the previous start of n.
 func (s *FreshStart) findRoot(n *nodes.Node) {
 	former := ""
-	for _, m := range n.MatchesBetween(time.Time{}, s.At.Add(event.Simultaneous)) {
+	for _, m := range n.SetupLinesBetween(time.Time{}, s.At.Add(event.Simultaneous)) {
 		isAtStart := s.At.Sub(m.At) <= event.Nearby
 		precedes := m.Source == s.Start.Source && m.Line < s.Start.Line && s.Start.Line-m.Line <= maxSetupLines
 		isUntimedSetup := precedes && (m.Untimed || m.At.IsZero())

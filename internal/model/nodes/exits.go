@@ -1,12 +1,14 @@
 package nodes
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/process"
 	"zlog/internal/model/raftlog"
@@ -112,8 +114,20 @@ func reportsExit(m *event.Match) bool { return m.Effect == effect.ServiceExited 
 
 // MatchesBetween returns the node's matches from one time to another, inclusive.
 func (n *Node) MatchesBetween(from, to time.Time) []*event.Match {
-	i := sort.Search(len(n.Matches), func(i int) bool { return !n.Matches[i].At.Before(from) })
-	rest := n.Matches[i:]
+	return between(n.Matches, from, to)
+}
+
+// SetupLinesBetween returns those of MatchesBetween that show the node's root CA or the address that it advertises.
+func (n *Node) SetupLinesBetween(from, to time.Time) []*event.Match {
+	return between(n.setupLines(), from, to)
+}
+
+func showsSetup(m *event.Match) bool {
+	return cmp.Or(m.Capture(capture.Creates), m.Capture(capture.GeneratedDomain), m.Capture(capture.Advertises)) != ""
+}
+
+func between(sorted []*event.Match, from, to time.Time) []*event.Match {
+	rest := sorted[sort.Search(len(sorted), func(i int) bool { return !sorted[i].At.Before(from) }):]
 	return rest[:sort.Search(len(rest), func(i int) bool { return rest[i].At.After(to) })]
 }
 

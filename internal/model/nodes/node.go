@@ -19,8 +19,10 @@ import (
 	"cmp"
 	"slices"
 	"sort"
+	"sync"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
@@ -81,12 +83,13 @@ type Node struct {
 	// shows no successes, and ends with its last failure.
 	Quiet bool
 
-	newest     *intake.Stream // the first of its last container, if the logs of several were joined
-	given      Name           // Name, without what tells it from its namesakes
-	identities []Name         // see AddIdentity
-	isMisnamed bool           // its host or file is named like a member that it may not be
-	shutdowns  []*event.Match // the Shutdown of each lifetime that has one
-	lineTimes  []time.Time    // in order; cache for SilenceBounds
+	setupLines func() []*event.Match // see SetupLinesBetween
+	newest     *intake.Stream        // the first of its last container, if the logs of several were joined
+	given      Name                  // Name, without what tells it from its namesakes
+	identities []Name                // see AddIdentity
+	isMisnamed bool                  // its host or file is named like a member that it may not be
+	shutdowns  []*event.Match        // the Shutdown of each lifetime that has one
+	lineTimes  []time.Time           // in order; cache for SilenceBounds
 }
 
 // A Gap is a period in which a node's log is, or may be, missing lines.
@@ -248,6 +251,7 @@ func (n *Node) collectMatches() {
 		all += len(st.Matches)
 	}
 	n.Matches = make([]*event.Match, 0, all)
+	n.setupLines = sync.OnceValue(func() []*event.Match { return generic.Filter(n.Matches, showsSetup) })
 
 	isDated := slices.ContainsFunc(n.Streams, func(st *intake.Stream) bool { return event.HasDate(st.First) })
 	overlapping := false // the process writes two logs, such as a separate Raft log

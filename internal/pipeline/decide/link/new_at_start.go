@@ -178,7 +178,7 @@ func (n *network) newAtStart(g *group) (all []finding.Circumstance) {
 
 // advertised returns the lines of a period in which a node logs an address that it advertises.
 func advertised(node *nodes.Node, from, to time.Time) []*event.Match {
-	return generic.Filter(node.MatchesBetween(from, to), func(m *event.Match) bool { return addressOf(m) != "" })
+	return generic.Filter(node.SetupLinesBetween(from, to), func(m *event.Match) bool { return addressOf(m) != "" })
 }
 
 func addressOf(m *event.Match) string { return m.Capture(capture.Advertises) }
