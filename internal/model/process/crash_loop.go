@@ -2,13 +2,13 @@ package process
 
 import (
 	"cmp"
-	"slices"
 	"sort"
 	"time"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
 )
 
 // A node is in a crash loop if MinLoopCrashes of its processes crash within maxLoopWindow. systemd restarts a unit
@@ -130,17 +130,30 @@ func (c *CrashLoop) endWith(next *Lifetime) {
 // outlives reports whether a process of some age has run for clearly longer than those of a loop.
 func outlives(age, longestRun time.Duration) bool { return age > 2*longestRun+event.Simultaneous }
 
-// AwaitsNextCrash reports whether a process of some age is the latest turn of a loop that only its supervisor logs. runs
-// are the durations of the earlier processes, and pause is the time from the last exit to its start. If they were
-// shorter than the pause, the log of a loop would rarely end with a start, so that start is taken for its end.
-func AwaitsNextCrash(runs []time.Duration, pause, age time.Duration) bool {
-	const needed = MinLoopCrashes - 1
-	if len(runs) < needed {
+// EndsInSupervisedLoop reports whether the last start that a supervisor logs is one more turn of a loop, in which the
+// process logs no startup. end is that of all logs, and lastRecord that of the programs' own lines. The supervisor is
+// silent while all is well, so only those show that the logs were collected during the loop.
+func EndsInSupervisedLoop(matches []*event.Match, end, lastRecord time.Time) bool {
+	var start time.Time // of the process that runs
+	var exits []time.Time
+	for _, m := range matches {
+		switch {
+		case effect.IsStartup(m.Effect):
+			exits = nil
+		case m.Effect == effect.ServiceStarted:
+			start = m.At
+		case m.Effect == effect.ServiceExited && (len(exits) == 0 || !start.IsZero()):
+			exits = append(exits, m.At)
+			start = time.Time{}
+		}
+	}
+	if len(exits) < MinLoopCrashes || start.IsZero() {
 		return false
 	}
 
-	longest := slices.Max(runs[len(runs)-needed:])
-	return pause < longest && needed*longest <= maxLoopWindow && !outlives(age, longest)
+	from := exits[len(exits)-MinLoopCrashes]
+	span := exits[len(exits)-1].Sub(from)
+	return span <= maxLoopWindow && lastRecord.After(from) && !outlives(end.Sub(start), span/(MinLoopCrashes-1))
 }
 
 // CrashLoopAt returns the crash loop that the node is in at a time within the period, as reports show it, or nil.

@@ -8,6 +8,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/effect"
 	"zlog/internal/input/streams"
 	"zlog/internal/pipeline/decide/finding"
 )
@@ -15,7 +16,7 @@ import (
 // withPlatformState corrects the successes around the last exit of a container by its present state.
 func (j *judge) withPlatformState(successes []time.Time, exit *event.Match) []time.Time {
 	// Every turn of a loop logs a start. Kubernetes keeps the logs of only two runs, so its own count shows a loop.
-	if exit.Capture(capture.Looping) != "" || j.History.AwaitsNextCrash(exit.Node, exit.LastAt) {
+	if exit.Capture(capture.Looping) != "" || exit.Effect == effect.ServiceExited && j.History.KeepsExiting(exit.Node) {
 		return generic.Filter(successes, func(at time.Time) bool { return at.Before(exit.LastAt) })
 	}
 
