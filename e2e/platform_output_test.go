@@ -211,7 +211,7 @@ func TestPlatformOutput_LoopOfSilentUnit(t *testing.T) {
 	for name, c := range map[string]struct{ journal, want string }{
 		"it ends with a start":          {routerLines(0, 15) + turns(5, 3), `^✘ [^·]*gw \(ziti-edge-tunnel\)`},
 		"the last process stays up":     {routerLines(0, 30) + turns(5, 3), `^● [^·]*gw \(ziti-edge-tunnel\)`},
-		"the others had exited at once": {routerLines(0, 14) + turns(5, 59), "^●"},
+		"no other log dates the input":  {turns(5, 3), "^●"},
 		"two exits are no loop":         {routerLines(0, 12) + turns(2, 3), "^●"},
 		"a clean restart makes no node": {routerLines(0, 10) + restart + routerLines(11, 30), "^✔ No problems found gw "},
 	} {
@@ -220,6 +220,42 @@ func TestPlatformOutput_LoopOfSilentUnit(t *testing.T) {
 			zlogtest.CheckText(t, zlogtest.Unwrap(out), c.want, "")
 		})
 	}
+}
+
+func TestPlatformOutput_UnitRecoversInNextFile(t *testing.T) {
+	t.Parallel()
+	const line = "2026-11-22T09:%02d:30+0000 gw systemd[1]: %s\n"
+	failure := fmt.Sprintf(line, 10, "ziti-edge-tunnel.service: Failed with result 'exit-code'.")
+	start := fmt.Sprintf(line, 30, "Started ziti-edge-tunnel.service - Ziti Edge Tunnel.")
+
+	out := answerToFiles(t, map[string]string{
+		"syslog.1": routerLines(0, 10) + failure + routerLines(11, 20),
+		"syslog":   routerLines(21, 30) + start + routerLines(31, 59),
+	})
+	zlogtest.CheckText(t, out, `^● [^·]*gw \(ziti-edge-tunnel\)`, "")
+}
+
+func TestPlatformOutput_DmesgWithKillsOfTwoUnits(t *testing.T) {
+	t.Parallel()
+	const systemd = "2026-11-22T09:%02[1]d:30+0000 gw systemd[1]: %[2]s.service: Failed with result 'oom-kill'.\n" +
+		"2026-11-22T09:%02[1]d:33+0000 gw systemd[1]: Started %[2]s.service - OpenZiti.\n"
+
+	out := answerToFiles(t, map[string]string{
+		"a.log":     controllerLines(0, 10) + fmt.Sprintf(systemd, 10, "ziti-controller") + controllerLines(11, 59),
+		"b.log":     routerLines(0, 20) + fmt.Sprintf(systemd, 20, "ziti-router") + routerLines(21, 59),
+		"dmesg.txt": "[Sun Nov 22 09:10:30 2026] " + kernelKill + "[Sun Nov 22 09:20:30 2026] " + kernelKill,
+	})
+	zlogtest.CheckText(t, out, "^● ", "node in dmesg")
+}
+
+func TestPlatformOutput_StartAfterFailedOnes(t *testing.T) {
+	t.Parallel()
+	start := strings.NewReplacer("link already known", "starting ziti router", "router/link/link_registry", "ziti/run/run_router")
+	journal := "2026-11-22T08:00:00+0000 gw systemd[1]: ziti-router.service: Failed with result 'exit-code'.\n" +
+		start.Replace(routerLines(0, 0)) + routerLines(1, 5)
+
+	_, out, _ := zlogtest.Run(t, journal, "state")
+	zlogtest.CheckText(t, out, "started at 09:00:00", "")
 }
 
 func TestPlatformOutput_DmesgJoinedToJournal(t *testing.T) {

@@ -31,6 +31,7 @@ type piece struct {
 	lastLoose   timestamp           // of the last of them that has its own
 	program     programInfo
 	process     string // the first executable that was recognized
+	isOnlyNamed bool   // see diagnosis.Stream.OnlyNamed; a record overrides it
 	mixed       bool
 	units       []string // see diagnosis.Stream.Units
 	envelope    diagnosis.Envelope
@@ -222,6 +223,7 @@ func (ps *pieceSet) summarize(isZoneGiven bool) []diagnosis.Stream {
 			Records:     p.records,
 			Cut:         p.cut,
 			Mixed:       p.mixed,
+			OnlyNamed:   p.isOnlyNamed && p.records == 0,
 			First:       p.times.first.time(),
 			Last:        p.times.last.time(),
 			Zoned:       p.times.last.clock == event.ClockZoned,
@@ -263,6 +265,7 @@ func (ps *pieceSet) restore(streams []diagnosis.Stream) {
 			cut:         saved.Cut,
 			process:     saved.Process,
 			mixed:       saved.Mixed,
+			isOnlyNamed: saved.OnlyNamed,
 			records:     saved.Records,
 			yearAssumed: saved.YearAssumed,
 			wrapper:     wrapperNamed(saved.Wrapper),

@@ -17,6 +17,8 @@ type Stream struct {
 	Version string `json:"version,omitempty"`
 	Wrapper string `json:"wrapper,omitempty"`
 	Records int    `json:"records"`
+	// OnlyNamed is set if it has only systemd's lines about the unit of Process, and none of them is a failure.
+	OnlyNamed bool `json:"only_named,omitempty"`
 
 	First       time.Time `json:"first"`
 	Last        time.Time `json:"last"`

@@ -2,6 +2,7 @@ package nodes
 
 import (
 	"slices"
+	"strconv"
 	"time"
 
 	"zlog/internal/base/generic"
@@ -25,6 +26,7 @@ func placeSharedKernelLines(parts []*intake.Stream) {
 		}
 
 		servers := serversOn(kernel.Log().Host, parts)
+		dropKillsOfSeveral(kernel, servers)
 		for _, isAbout := range []kernelTest{reportsSameKill, restartsAfterKill, fallsSilent} {
 			fits := func(p *Node) bool { return len(kernel.Matches) > 0 && isAbout(p, kernel.Matches) }
 			if slices.ContainsFunc(servers, fits) {
@@ -37,7 +39,8 @@ func placeSharedKernelLines(parts []*intake.Stream) {
 	}
 }
 
-// serversOn returns the streams of the controller and of the router on a host, each as a node.
+// serversOn returns the streams of the controller and of the router on a host, each as a node. It leaves out the
+// kernel's, whose pieces keep the kernel's name even once their log is known.
 func serversOn(host string, parts []*intake.Stream) (servers []*Node) {
 	for _, st := range parts {
 		log := st.Log()
@@ -56,7 +59,7 @@ func serversOn(host string, parts []*intake.Stream) (servers []*Node) {
 	return servers
 }
 
-// fallsSilent reports whether the last record of p comes shortly before the kernel's first report.
+// fallsSilent reports whether the last record of p comes shortly before the kernel's first kill or stall.
 func fallsSilent(p *Node, kernel []*event.Match) bool {
 	var last time.Time
 	for _, piece := range p.Pieces() {
@@ -64,8 +67,23 @@ func fallsSilent(p *Node, kernel []*event.Match) bool {
 		last = event.Later(last, at)
 	}
 
-	silence := kernel[0].LoggedAt.Sub(last)
-	return silence > -time.Second && silence <= event.Related // a journal's prefix may lack the fraction
+	blocked, _ := strconv.Atoi(kernel[0].Capture(capture.Blocked))
+	silence := kernel[0].LoggedAt.Add(-time.Duration(blocked) * time.Second).Sub(last)
+	return silence > -event.Simultaneous && silence <= event.Related
+}
+
+// dropKillsOfSeveral removes the kills that the supervisors of several nodes report too. The kernel's lines can be given
+// to only one node, and each has a line of its own.
+func dropKillsOfSeveral(kernel *intake.Stream, all []*Node) {
+	owners := generic.Filter(all, func(p *Node) bool { return reportsSameKill(p, kernel.Matches) })
+	if len(owners) < 2 {
+		return
+	}
+
+	kernel.Matches = generic.Filter(kernel.Matches, func(m *event.Match) bool {
+		isItsKill := func(p *Node) bool { return reportsSameKill(p, []*event.Match{m}) }
+		return !event.HasDate(m.LoggedAt) || !slices.ContainsFunc(owners, isItsKill)
+	})
 }
 
 // killsOtherProgram reports whether the kernel killed only tunnelers, and p is a controller or a router.

@@ -55,6 +55,9 @@ func (n *Node) addPeriodsOf(i int) {
 	running.Line = l.StartLine()
 	if running.Line != nil {
 		running.Since = l.From
+		if l.Start == nil && l.FirstLine == nil && running.Line.At.Sub(l.From) > process.MaxStorageOpenDelay {
+			running.Since = running.Line.At // the lifetime begins with a supervisor's lines about an earlier process
+		}
 	}
 	if i == 0 && (running.Line == nil || l.From.Sub(n.First) <= process.MaxStorageOpenDelay) {
 		running.From = n.First // the first lines match no rule
