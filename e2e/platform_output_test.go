@@ -186,6 +186,12 @@ func TestPlatformOutput_KernelLineOnHostWithTwoServers(t *testing.T) {
 		"the controller does":     {controllerLines(0, 20), routerLines(0, 32), stall, `^✘ .*hung task\) \(gw \(ziti-controller`},
 		"the router's log had ended long before": {
 			controllerLines(0, 40), routerLines(0, 5), stall, `^✘ .*hung task\) \(gw \(kernel.log`},
+		"the stall ended, and the router is idle": {
+			controllerLines(0, 59), routerLines(0, 20), stall, `^. .*hung task\) \(gw \(kernel.log`},
+		"the router was stopped": {
+			controllerLines(0, 19), routerLines(0, 18) + strings.NewReplacer("link already known", "shutting down ziti router",
+				"router/link/link_registry", "ziti/run/run_router").Replace(routerLines(19, 19)),
+			kill, `^✘ Controller`},
 		"systemd names the unit": {controllerLines(0, 40), routerLines(0, 20) + unitKill + routerLines(21, 40), kill, `^. [^·]*gw \(ziti-router`},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -209,10 +215,12 @@ func TestPlatformOutput_LoopOfSilentUnit(t *testing.T) {
 		fmt.Sprintf(line, 10, 1, "Started ziti-edge-tunnel.service - Ziti Edge Tunnel.")
 
 	for name, c := range map[string]struct{ journal, want string }{
-		"it ends with a start":          {routerLines(0, 15) + turns(5, 3), `^✘ [^·]*gw \(ziti-edge-tunnel\)`},
-		"the last process stays up":     {routerLines(0, 30) + turns(5, 3), `^● [^·]*gw \(ziti-edge-tunnel\)`},
-		"no other log dates the input":  {turns(5, 3), "^●"},
-		"two exits are no loop":         {routerLines(0, 12) + turns(2, 3), "^●"},
+		"it ends with a start":         {routerLines(0, 15) + turns(5, 3), `^✘ [^·]*gw \(ziti-edge-tunnel\)`},
+		"the last process stays up":    {routerLines(0, 30) + turns(5, 3), `^● [^·]*gw \(ziti-edge-tunnel\)`},
+		"no other log dates the input": {turns(5, 3), "^●"},
+		"two exits are no loop":        {routerLines(0, 12) + turns(2, 3), "^●"},
+		"older systemd names it by its description": {
+			routerLines(0, 30) + strings.ReplaceAll(turns(5, 3), "ziti-edge-tunnel.service - ", ""), `^● [^·]*gw \(ziti-edge-tunnel\)`},
 		"a clean restart makes no node": {routerLines(0, 10) + restart + routerLines(11, 30), "^✔ No problems found gw "},
 	} {
 		t.Run(name, func(t *testing.T) {

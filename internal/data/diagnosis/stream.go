@@ -58,7 +58,7 @@ func KernelName(process string) string {
 	return KernelNameOfServer
 }
 
-// IsKernelName reports whether the Process of a stream is only the kernel's name for it, because its lines show no more.
+// IsKernelName reports whether the Process of a stream is only the kernel's name for it.
 func IsKernelName(process string) bool { return process == KernelName(process) }
 
 // RecordSpan returns the times of the first and the last record, to the millisecond. Unlike First and Last, it ignores

@@ -2,7 +2,6 @@ package nodes
 
 import (
 	"slices"
-	"strconv"
 	"time"
 
 	"zlog/internal/base/generic"
@@ -17,63 +16,8 @@ import (
 // A kernelTest reports whether the log of p shows that some lines of the kernel are about its process.
 type kernelTest func(p *Node, kernel []*event.Match) bool
 
-// placeSharedKernelLines gives the kernel's lines about "ziti" to the controller or the router on a host that has both.
-// If neither log shows which was meant, they go to the first.
-func placeSharedKernelLines(parts []*intake.Stream) {
-	for _, kernel := range parts {
-		if kernel.Log().Process != diagnosis.KernelNameOfServer {
-			continue
-		}
-
-		servers := serversOn(kernel.Log().Host, parts)
-		dropKillsOfSeveral(kernel, servers)
-		for _, isAbout := range []kernelTest{reportsSameKill, restartsAfterKill, fallsSilent} {
-			fits := func(p *Node) bool { return len(kernel.Matches) > 0 && isAbout(p, kernel.Matches) }
-			if slices.ContainsFunc(servers, fits) {
-				servers = generic.Filter(servers, fits)
-			}
-		}
-		if len(servers) > 0 {
-			kernel.Pieces[0].Log.Process = servers[0].Streams[0].Log().Process
-		}
-	}
-}
-
-// serversOn returns the streams of the controller and of the router on a host, each as a node. It leaves out the
-// kernel's, whose pieces keep the kernel's name even once their log is known.
-func serversOn(host string, parts []*intake.Stream) (servers []*Node) {
-	for _, st := range parts {
-		log := st.Log()
-		isServer := diagnosis.KernelName(log.Process) == diagnosis.KernelNameOfServer
-		if log.Host != host || !isServer || diagnosis.IsKernelName(st.Pieces[0].Process) {
-			continue
-		}
-
-		i := slices.IndexFunc(servers, func(n *Node) bool { return n.Streams[0].Log().Process == log.Process })
-		if i < 0 {
-			i = len(servers)
-			servers = append(servers, &Node{})
-		}
-		servers[i].Streams = append(servers[i].Streams, st)
-	}
-	return servers
-}
-
-// fallsSilent reports whether the last record of p comes shortly before the kernel's first kill or stall.
-func fallsSilent(p *Node, kernel []*event.Match) bool {
-	var last time.Time
-	for _, piece := range p.Pieces() {
-		_, at := piece.RecordSpan()
-		last = event.Later(last, at)
-	}
-
-	blocked, _ := strconv.Atoi(kernel[0].Capture(capture.Blocked))
-	silence := kernel[0].LoggedAt.Add(-time.Duration(blocked) * time.Second).Sub(last)
-	return silence > -event.Simultaneous && silence <= event.Related
-}
-
-// dropKillsOfSeveral removes the kills that the supervisors of several nodes report too. The kernel's lines can be given
-// to only one node, and each has a line of its own.
+// dropKillsOfSeveral removes the kills that the supervisors of several nodes report too. The kernel's lines can go to
+// only one node, and each node has a line of its own.
 func dropKillsOfSeveral(kernel *intake.Stream, all []*Node) {
 	owners := generic.Filter(all, func(p *Node) bool { return reportsSameKill(p, kernel.Matches) })
 	if len(owners) < 2 {
@@ -127,7 +71,7 @@ func restartsAfterKill(p *Node, kernel []*event.Match) bool {
 		isStopped := false
 		for _, m := range st.Matches {
 			switch {
-			case m.Effect == effect.Stopping, m.Effect == effect.Stopped, m.Effect == effect.RouterStopping:
+			case isStop(m):
 				isStopped = true
 			case !effect.IsStartup(m.Effect):
 			case !isStopped && m.LoggedAt.Sub(st.First) > event.Nearby && precedes(m):
