@@ -36,9 +36,14 @@ func likeliestServer(servers []*Node, kernel []*event.Match) *Node {
 		return servers[0]
 	}
 
+	end := kernel[len(kernel)-1].LastLoggedAt
+	for _, p := range servers {
+		end = event.Later(end, p.lastRecord())
+	}
+
 	tests := []kernelTest{reportsSameKill, restartsAfterKill, mayStillRun}
-	if !stallEnded(kernel, servers) {
-		tests = append(tests, fallsSilent)
+	if !stallEnded(kernel, end) {
+		tests = append(tests, func(p *Node, kernel []*event.Match) bool { return fallsSilent(p, kernel, end) })
 	}
 	for _, isAbout := range tests {
 		if left := generic.Filter(servers, func(p *Node) bool { return isAbout(p, kernel) }); len(left) > 0 {
@@ -73,12 +78,11 @@ func serversOn(host string, parts []*intake.Stream) (servers []*Node) {
 	return servers
 }
 
-// stallEnded reports whether the kernel stopped reporting a blocked task well before the logs of some servers end.
-func stallEnded(kernel []*event.Match, servers []*Node) bool {
+// stallEnded reports whether the kernel stopped reporting a blocked task well before the end of its host's logs.
+func stallEnded(kernel []*event.Match, end time.Time) bool {
 	const maxReports = 10 // kernel.hung_task_warnings
 	last := kernel[len(kernel)-1]
-	goesOn := func(p *Node) bool { return p.lastRecord().Sub(last.LastLoggedAt) > event.Related }
-	return last.Capture(capture.Blocked) != "" && len(kernel) < maxReports && slices.ContainsFunc(servers, goesOn)
+	return last.Capture(capture.Blocked) != "" && len(kernel) < maxReports && end.Sub(last.LastLoggedAt) > event.Related
 }
 
 // mayStillRun reports whether the log of p does not end with a shutdown before the kernel's first report.
@@ -89,11 +93,13 @@ func mayStillRun(p *Node, kernel []*event.Match) bool {
 	return last.After(kernel[0].LoggedAt) || !slices.ContainsFunc(p.Streams, hasStop)
 }
 
-// fallsSilent reports whether the last record of p comes shortly before the kernel's first kill or stall.
-func fallsSilent(p *Node, kernel []*event.Match) bool {
+// fallsSilent reports whether the last record of p comes shortly before the kernel's first kill or stall, and longer
+// before the end of its host's logs than an idle server pauses.
+func fallsSilent(p *Node, kernel []*event.Match, end time.Time) bool {
+	last := p.lastRecord()
 	blocked, _ := strconv.Atoi(kernel[0].Capture(capture.Blocked))
-	silence := kernel[0].LoggedAt.Add(-time.Duration(blocked) * time.Second).Sub(p.lastRecord())
-	return silence > -event.Simultaneous && silence <= event.Related
+	silence := kernel[0].LoggedAt.Add(-time.Duration(blocked) * time.Second).Sub(last)
+	return silence > -event.Simultaneous && silence <= event.Related && end.Sub(last) > event.Related
 }
 
 func isStop(m *event.Match) bool {
