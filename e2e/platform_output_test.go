@@ -221,6 +221,11 @@ func TestPlatformOutput_LoopOfSilentUnit(t *testing.T) {
 		"two exits are no loop":        {routerLines(0, 12) + turns(2, 3), "^●"},
 		"older systemd names it by its description": {
 			routerLines(0, 30) + strings.ReplaceAll(turns(5, 3), "ziti-edge-tunnel.service - ", ""), `^● [^·]*gw \(ziti-edge-tunnel\)`},
+		"it exits with 1 when it is restarted": {
+			routerLines(0, 9) + strings.SplitAfter(restart, "\n")[0] + turns(1, 1) + routerLines(11, 59), "^(✔|. No problem)"},
+		"the new process exits": {
+			routerLines(0, 9) + restart + fmt.Sprintf(line, 10, 2, "ziti-edge-tunnel.service: Main process exited, code=exited, status=1/FAILURE") +
+				routerLines(11, 59), "^✘ Service exited"},
 		"a clean restart makes no node": {routerLines(0, 10) + restart + routerLines(11, 30), "^✔ No problems found gw "},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -277,6 +277,10 @@ func (c *Report) emptySources() []string {
 // reportableGaps returns the gaps in a node's log. Consecutive holes (gaps in the middle of the log) are merged into
 // one.
 func (c *Report) reportableGaps(n *nodes.Node) []nodes.Gap {
+	if !n.HasRecords() && n.Kind() == diagnosis.UnknownKind { // a supervisor is silent while all is well
+		return nil
+	}
+
 	var out []nodes.Gap
 	for _, g := range n.Gaps {
 		if g.Kind == nodes.GapStart && c.hasStuckStart(n) { // the outcome of that startup is known

@@ -8,6 +8,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 )
 
@@ -138,7 +139,7 @@ func EndsInSupervisedLoop(matches []*event.Match, end, lastRecord time.Time) boo
 	var exits []time.Time
 	for _, m := range matches {
 		switch {
-		case effect.IsStartup(m.Effect):
+		case effect.IsStartup(m.Effect), m.Capture(capture.StopRequested) != "":
 			exits = nil
 		case m.Effect == effect.ServiceStarted:
 			start = m.At
