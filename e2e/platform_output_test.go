@@ -221,17 +221,30 @@ func TestPlatformOutput_LoopOfSilentUnit(t *testing.T) {
 		"two exits are no loop":        {routerLines(0, 12) + turns(2, 3), "^●"},
 		"older systemd names it by its description": {
 			routerLines(0, 30) + strings.ReplaceAll(turns(5, 3), "ziti-edge-tunnel.service - ", ""), `^● [^·]*gw \(ziti-edge-tunnel\)`},
-		"it exits with 1 when it is restarted": {
-			routerLines(0, 9) + strings.SplitAfter(restart, "\n")[0] + turns(1, 1) + routerLines(11, 59), "^(✔|. No problem)"},
-		"the new process exits": {
-			routerLines(0, 9) + restart + fmt.Sprintf(line, 10, 2, "ziti-edge-tunnel.service: Main process exited, code=exited, status=1/FAILURE") +
-				routerLines(11, 59), "^✘ Service exited"},
 		"a clean restart makes no node": {routerLines(0, 10) + restart + routerLines(11, 30), "^✔ No problems found gw "},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, out, _ := zlogtest.Run(t, c.journal, "diagnose")
 			zlogtest.CheckText(t, zlogtest.Unwrap(out), c.want, "")
 		})
+	}
+}
+
+func TestPlatformOutput_RequestedExitIsAStop(t *testing.T) {
+	t.Parallel()
+	const (
+		systemd = "2026-11-22T09:10:00+0000 gw systemd[1]: "
+		stop    = systemd + "Stopping ziti-edge-tunnel.service - Ziti Edge Tunnel...\n"
+		start   = systemd + "Started ziti-edge-tunnel.service - Ziti Edge Tunnel.\n"
+		exit    = systemd + "ziti-edge-tunnel.service: Main process exited, code=exited, status=1/FAILURE\n"
+	)
+
+	for lines, want := range map[string]string{stop + exit: "stopped", stop + start + exit: "down"} {
+		journal := routerLines(0, 9) + lines + routerLines(11, 59)
+		_, out, _ := zlogtest.Run(t, journal, "state")
+		zlogtest.CheckText(t, out, `\(ziti-edge-tunnel\) +- +`+want, "")
+		_, out, _ = zlogtest.Run(t, journal, "diagnose", "--verbose")
+		zlogtest.CheckText(t, zlogtest.Unwrap(out), "status 1", "before the latest log")
 	}
 }
 

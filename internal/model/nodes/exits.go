@@ -57,7 +57,7 @@ func (s *Set) endOf(n *Node, l *process.Lifetime, next time.Time, writes []time.
 	// Its last line is at 08:00, and systemd logs "Main process exited" at 09:00.
 	if i := slices.IndexFunc(after, reportsExit); i >= 0 {
 		state = diagnosis.MemberCrashed
-		if n.FollowsStopRequest(after[i], maxStopTime) {
+		if n.followsStopRequest(after[i]) {
 			state = diagnosis.MemberStopped
 		}
 		return process.Ending{At: after[i].At, State: state, Basis: process.Logged, Line: after[i]}
@@ -119,10 +119,10 @@ func reportsExit(m *event.Match) bool { return m.Effect == effect.ServiceExited 
 // maxStopTime is how long a normal stop takes. ziti-edge-tunnel then exits with status 1, and may log nothing.
 const maxStopTime = 10 * time.Second
 
-// FollowsStopRequest reports whether the supervisor of n was asked to stop it shortly before a line, and has not
+// followsStopRequest reports whether the supervisor of n was asked to stop it shortly before a line, and has not
 // started it again.
-func (n *Node) FollowsStopRequest(line *event.Match, within time.Duration) (isRequested bool) {
-	for _, m := range n.MatchesBetween(line.At.Add(-within), line.At) {
+func (n *Node) followsStopRequest(line *event.Match) (isRequested bool) {
+	for _, m := range n.MatchesBetween(line.At.Add(-maxStopTime), line.At) {
 		if m == line {
 			break
 		}

@@ -93,13 +93,14 @@ func mayStillRun(p *Node, kernel []*event.Match) bool {
 	return last.After(kernel[0].LoggedAt) || !slices.ContainsFunc(p.Streams, hasStop)
 }
 
-// fallsSilent reports whether the last record of p comes shortly before the kernel's first kill or stall, and longer
-// before the end of its host's logs than an idle server pauses.
+// fallsSilent reports whether the last record of p comes shortly before the kernel's first kill or stall. After a kill,
+// the other server logs the lost connection. During a stall it may be idle, so the silence must outlast such a pause.
 func fallsSilent(p *Node, kernel []*event.Match, end time.Time) bool {
 	last := p.lastRecord()
 	blocked, _ := strconv.Atoi(kernel[0].Capture(capture.Blocked))
 	silence := kernel[0].LoggedAt.Add(-time.Duration(blocked) * time.Second).Sub(last)
-	return silence > -event.Simultaneous && silence <= event.Related && end.Sub(last) > event.Related
+	mayBeIdle := blocked > 0 && end.Sub(last) <= event.Related
+	return silence > -event.Simultaneous && silence <= event.Related && !mayBeIdle
 }
 
 func isStop(m *event.Match) bool {

@@ -139,8 +139,10 @@ func EndsInSupervisedLoop(matches []*event.Match, end, lastRecord time.Time) boo
 	var exits []time.Time
 	for _, m := range matches {
 		switch {
-		case effect.IsStartup(m.Effect), m.Capture(capture.StopRequested) != "":
+		case effect.IsStartup(m.Effect):
 			exits = nil
+		case m.Capture(capture.StopRequested) != "": // the next exit is no crash
+			start = time.Time{}
 		case m.Effect == effect.ServiceStarted:
 			start = m.At
 		case m.Effect == effect.ServiceExited && (len(exits) == 0 || !start.IsZero()):
