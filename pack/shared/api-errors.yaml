@@ -33,7 +33,7 @@ signatures:
       - check: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
         expect: one identity, with `disabled` false. An empty list means that it was deleted.
-      - case: the client is zrok, and its identity was deleted or its certificate is rejected
+      - case: the client is zrok
         repair: Run `zrok disable`, then `zrok enable` with your account token. In 2.x, the command is `zrok2`.
         warning: disabling a zrok environment deletes its shares, including reserved ones.
         risky: true
