@@ -248,6 +248,61 @@ func TestPlatformOutput_RequestedExitIsAStop(t *testing.T) {
 	}
 }
 
+// unitLines returns systemd's lines about the tunneler for entries such as "10:00 exits", which count from 09:00.
+func unitLines(entries string) (text string) {
+	messages := map[string]string{
+		"starts": "Started ziti-edge-tunnel.service - Ziti Edge Tunnel.",
+		"stops":  "Stopping ziti-edge-tunnel.service - Ziti Edge Tunnel...",
+		"exits":  "ziti-edge-tunnel.service: Main process exited, code=exited, status=1/FAILURE",
+		"127":    "ziti-edge-tunnel.service: Main process exited, code=exited, status=127/n/a",
+		"fails":  "ziti-edge-tunnel.service: Failed with result 'exit-code'.",
+		"killed": "ziti-edge-tunnel.service: Main process exited, code=killed, status=9/KILL",
+	}
+	for entry := range strings.SplitSeq(entries, ", ") {
+		fields := strings.Fields(entry)
+		for _, name := range fields[1:] {
+			text += "2026-11-22T09:" + fields[0] + "+0000 gw systemd[1]: " + messages[name] + "\n"
+		}
+	}
+	return text
+}
+
+func TestPlatformOutput_ProcessesThatOnlySystemdLogs(t *testing.T) {
+	t.Parallel()
+	const loop = "10:00 exits, 10:03 starts exits, 10:06 starts exits, 10:09 starts exits"
+	for name, c := range map[string]struct{ entries, state, answer string }{
+		"restarted after an exit": {"10:00 exits, 10:03 starts", "running.*started at 09:10:03", "^●"},
+		"restarted after a stop":  {"10:00 stops exits, 20:00 starts", "running.*started at 09:20:00", "^●"},
+		"a loop":                  {loop, "crash loop.*crashed 4 times", "^✘.*restart loop"},
+		"a loop that is over":     {loop + ", 10:12 starts", "running", "^●.*was in a restart loop"},
+		"a loop that is stopped":  {loop + ", 10:10 stops", "stopped cleanly", "^✘.*shut down at 09:10:10 and has not"},
+		"a status without a rule": {
+			"10:00 127 fails, 10:03 starts 127 fails, 10:06 starts 127 fails", "crashed 3 times", "^✘.*status=127"},
+		"a stop that needs a kill": {"10:00 stops, 11:30 killed", "down.*at 09:11:30", "^✘"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			journal := routerLines(0, 9) + unitLines(c.entries) + routerLines(21, 59)
+
+			_, out, _ := zlogtest.Run(t, journal, "state")
+			zlogtest.CheckText(t, zlogtest.Unwrap(out), c.state, "")
+			_, out, _ = zlogtest.Run(t, journal, "diagnose")
+			zlogtest.CheckText(t, zlogtest.Unwrap(out), c.answer, "")
+		})
+	}
+}
+
+func TestPlatformOutput_RequestedExitInExcerpt(t *testing.T) {
+	t.Parallel()
+	const routerStops = `2026-11-22T09:10:00+0000 gw ziti[812]: {"file":"github.com/openziti/ziti/router/router.go:386",` +
+		`"level":"info","msg":"shutting down ziti router","time":"2026-11-22T09:10:00.010Z"}` + "\n"
+	for entries, want := range map[string]string{
+		"10:00 stops exits fails": `^\? No problem`, "10:00 exits fails": "Service exited",
+	} {
+		_, out, _ := zlogtest.Run(t, routerLines(5, 9)+unitLines(entries)+routerStops, "diagnose")
+		zlogtest.CheckText(t, out, want, "")
+	}
+}
+
 func TestPlatformOutput_UnitRecoversInNextFile(t *testing.T) {
 	t.Parallel()
 	const line = "2026-11-22T09:%02d:30+0000 gw systemd[1]: %s\n"

@@ -84,4 +84,6 @@ func (r *Result) CountUnexplained() (n int) {
 type Stop struct {
 	Node string `json:"node" text:"node"`
 	At   Time   `json:"at"`
+	// Silent is set if only the node's supervisor logged it.
+	Silent bool `json:"-" clone:"keep"`
 }

@@ -358,7 +358,7 @@ func openedStorage(l *process.Lifetime, n *nodes.Node) bool {
 // known. A standalone controller logs little after opening its database, so that counts as success.
 func endsDuringStartup(l *process.Lifetime, n *nodes.Node) bool {
 	startedBeforeLog := l.Start == nil && len(n.Lifetimes) < 2 && l.FirstLine == nil
-	if n.Last.Sub(l.From) >= process.MaxStorageOpenDelay || startedBeforeLog {
+	if n.Last.Sub(l.From) >= process.MaxStorageOpenDelay || startedBeforeLog || l.Launch != nil {
 		return false
 	}
 

@@ -8,16 +8,19 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/input/streams"
 	"zlog/internal/model/intake"
+	"zlog/internal/model/nodes"
 )
 
-// markQuietNodes marks the nodes whose logs have only warnings and errors.
-func (hist *History) markQuietNodes(c *intake.Collector) {
-	for _, n := range hist.Nodes {
+// markQuietNodes marks the nodes whose logs have only warnings and errors, and returns the marks by name.
+func markQuietNodes(set *nodes.Set, c *intake.Collector) map[string]bool {
+	quiet := map[string]bool{}
+	for _, n := range set.Nodes {
 		pieces := slices.DeleteFunc(n.Pieces(), func(p *streams.Piece) bool { return p.Records == 0 })
 		hasOnlyWarnings := func(p *streams.Piece) bool { return c.CountWarnings(p.Key, p.Records) >= p.Records }
 		n.Quiet = len(pieces) > 0 && generic.Every(pieces, hasOnlyWarnings)
-		hist.Quiet[n.Name] = n.Quiet
+		quiet[n.Name] = n.Quiet
 	}
+	return quiet
 }
 
 // ObservedUntil returns a function that tells until when the log of a node would show a failure. A quiet log has no

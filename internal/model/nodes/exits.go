@@ -54,13 +54,10 @@ func (s *Set) endOf(n *Node, l *process.Lifetime, next time.Time, writes []time.
 	}
 
 	after := n.MatchesBetween(last, next)
+	after = after[slices.Index(after, l.Launch)+1:] // the previous exit may have the same timestamp
 	// Its last line is at 08:00, and systemd logs "Main process exited" at 09:00.
 	if i := slices.IndexFunc(after, reportsExit); i >= 0 {
-		state = diagnosis.MemberCrashed
-		if n.followsStopRequest(after[i]) {
-			state = diagnosis.MemberStopped
-		}
-		return process.Ending{At: after[i].At, State: state, Basis: process.Logged, Line: after[i]}
+		return process.Ending{At: after[i].At, State: diagnosis.MemberCrashed, Basis: process.Logged, Line: after[i]}
 	}
 
 	// Its log ends at 09:00, and it may still be running.
@@ -115,22 +112,6 @@ func (n *Node) silentSince(start time.Time) time.Time {
 }
 
 func reportsExit(m *event.Match) bool { return m.Effect == effect.ServiceExited }
-
-// maxStopTime is how long a normal stop takes. ziti-edge-tunnel then exits with status 1, and may log nothing.
-const maxStopTime = 10 * time.Second
-
-// followsStopRequest reports whether the supervisor of n was asked to stop it shortly before a line, and has not
-// started it again.
-func (n *Node) followsStopRequest(line *event.Match) (isRequested bool) {
-	for _, m := range n.MatchesBetween(line.At.Add(-maxStopTime), line.At) {
-		if m == line {
-			break
-		}
-		isStart := m.Effect == effect.ServiceStarted || effect.IsStartup(m.Effect)
-		isRequested = m.Capture(capture.StopRequested) != "" || isRequested && !isStart
-	}
-	return isRequested
-}
 
 // MatchesBetween returns the node's matches from one time to another, inclusive.
 func (n *Node) MatchesBetween(from, to time.Time) []*event.Match {

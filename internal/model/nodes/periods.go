@@ -3,6 +3,7 @@ package nodes
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -14,8 +15,16 @@ import (
 // in the logs must already be known. For controllers, cluster.Raft.CompletePeriods then adds the roles and what their
 // peers saw.
 func (s *Set) FindPeriods() {
+	var lastActive time.Time
+	for _, n := range s.Nodes {
+		if n.HasRecords() && !n.Quiet {
+			lastActive = event.Later(lastActive, n.Last)
+		}
+	}
+
 	for _, n := range s.Nodes {
 		s.dateExits(n)
+		process.TimeLastLaunch(n.Lifetimes, s.End(), lastActive)
 		process.FindLoops(n.Lifetimes)
 		if n.isOnlyMentioned() {
 			continue
@@ -52,7 +61,7 @@ func (n *Node) addPeriodsOf(i int) {
 	}
 
 	running := process.Period{From: l.From, State: diagnosis.MemberRunning, Basis: process.Logged, Process: l}
-	running.Line = l.StartLine()
+	running.Line = cmp.Or(l.StartLine(), l.Launch)
 	if running.Line != nil {
 		running.Since = l.From
 		if l.Start == nil && l.FirstLine == nil && running.Line.At.Sub(l.From) > process.MaxStorageOpenDelay {
@@ -86,7 +95,7 @@ func (n *Node) addPeriodsOf(i int) {
 // neverFinishedStarting reports whether a process was over before it could serve anything. Its lines then do not show
 // that the node was running. before is the period that precedes its start.
 func (n *Node) neverFinishedStarting(l *process.Lifetime, before process.Period) bool {
-	if l.StartLine() == nil || l.Ended.At.Sub(l.From) >= raftlog.MaxListenDelay {
+	if cmp.Or(l.StartLine(), l.Launch) == nil || l.Ended.At.Sub(l.From) >= raftlog.MaxListenDelay {
 		return false
 	}
 	if l.Exit == process.ExitLogEnd && l.Ended.State == "" { // the log ends during a further turn of a loop

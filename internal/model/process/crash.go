@@ -62,7 +62,7 @@ func (l *Lifetime) hasExitedBefore(m *event.Match) bool {
 func withLastStarts(matches []*event.Match) []*event.Match {
 	var survivors []*event.Match
 	for i, m := range matches {
-		isStart := effect.IsStartup(m.Effect) && m.Effect != effect.StartFailed
+		isStart := effect.IsStartup(m.Effect) && m.Effect != effect.StartFailed || m.Effect == effect.ServiceStarted
 		if isStart && m.Count > 1 && outlivesCrashes(m, matches[i+1:]) {
 			last := *m
 			last.LoggedAt = m.LastLoggedAt
@@ -88,7 +88,7 @@ func outlivesCrashes(m *event.Match, later []*event.Match) (outlives bool) {
 			break
 		}
 		switch next.Effect {
-		case effect.StartFailed, effect.Panicked, effect.Crashed:
+		case effect.StartFailed, effect.Panicked, effect.Crashed, effect.ServiceExited:
 			outlives = next.LastAt.Before(m.LastAt)
 			if !outlives {
 				return false

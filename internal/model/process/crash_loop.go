@@ -8,8 +8,6 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/data/event/capture"
-	"zlog/internal/data/event/effect"
 )
 
 // A node is in a crash loop if MinLoopCrashes of its processes crash within maxLoopWindow. systemd restarts a unit
@@ -43,6 +41,8 @@ func (l *Lifetime) Crashes() int {
 		return l.End.Count
 	case l.Exit == ExitSilent && l.Ended.State == "": // many clients never log a shutdown, so only a short run counts
 		return generic.Btoi(l.StartLine() != nil && l.Ended.At.Sub(l.From) <= maxLoopWindow)
+	case l.Launch != nil && l.CrashLine() != nil:
+		return l.CrashLine().Count
 	case l.Exit == ExitSilent, l.Exit == ExitLogEnd && l.Ended.Basis == Logged:
 		return 1
 	}
@@ -114,49 +114,19 @@ func (c *CrashLoop) add(l *Lifetime) {
 		c.Last = event.Later(c.Last, c.Line.LastAt)
 	}
 	if c.Count > l.Crashes() { // the first process may have run for days
-		c.longestRun = max(c.longestRun, l.Ended.At.Sub(l.From))
+		c.longestRun = max(c.longestRun, l.runTime())
 	}
 }
 
 // endWith ends the loop at the start of the next process, unless the log ends before that process has outlived those
 // of the loop. It is then the loop's latest turn.
 func (c *CrashLoop) endWith(next *Lifetime) {
-	if next.Exit == ExitLogEnd && !outlives(next.Ended.At.Sub(next.From), c.longestRun) {
+	age := cmp.Or(next.silentRun, next.runTime())
+	if next.Exit == ExitLogEnd && age <= 2*c.longestRun+event.Simultaneous {
 		next.Loop = c
 		return
 	}
 	c.Until = next.From
-}
-
-// outlives reports whether a process of some age has run for clearly longer than those of a loop.
-func outlives(age, longestRun time.Duration) bool { return age > 2*longestRun+event.Simultaneous }
-
-// EndsInSupervisedLoop reports whether the last start that a supervisor logs is one more turn of a loop, in which the
-// process logs no startup. end is that of all logs, and lastRecord that of the programs' own lines. The supervisor is
-// silent while all is well, so only those show that the logs were collected during the loop.
-func EndsInSupervisedLoop(matches []*event.Match, end, lastRecord time.Time) bool {
-	var start time.Time // of the process that runs
-	var exits []time.Time
-	for _, m := range matches {
-		switch {
-		case effect.IsStartup(m.Effect):
-			exits = nil
-		case m.Capture(capture.StopRequested) != "": // the next exit is no crash
-			start = time.Time{}
-		case m.Effect == effect.ServiceStarted:
-			start = m.At
-		case m.Effect == effect.ServiceExited && (len(exits) == 0 || !start.IsZero()):
-			exits = append(exits, m.At)
-			start = time.Time{}
-		}
-	}
-	if len(exits) < MinLoopCrashes || start.IsZero() {
-		return false
-	}
-
-	from := exits[len(exits)-MinLoopCrashes]
-	span := exits[len(exits)-1].Sub(from)
-	return span <= maxLoopWindow && lastRecord.After(from) && !outlives(end.Sub(start), span/(MinLoopCrashes-1))
 }
 
 // CrashLoopAt returns the crash loop that the node is in at a time within the period, as reports show it, or nil.
@@ -199,7 +169,11 @@ func FindSlowLoop(all []*Lifetime, from, last time.Time, maxBurstPause time.Dura
 		return SlowLoop{}
 	}
 	interval := crashes[len(crashes)-1].Sub(crashes[0]) / time.Duration(turns-1)
-	return SlowLoop{From: crashes[0], Count: len(crashes), Interval: interval}
+	loop := SlowLoop{From: crashes[0], Count: len(crashes), Interval: interval}
+	if !loop.MayContinueAfter(all[len(all)-1].silentRun) {
+		return SlowLoop{}
+	}
+	return loop
 }
 
 // MayContinueAfter reports whether the next crash is not yet overdue after some time without a failure.

@@ -37,6 +37,8 @@ type Lifetime struct {
 	lastSnapshot    *event.Match // the last snapshot that it installed or restored
 	predatesLog     bool         // it had finished starting when the log begins
 
+	Supervision
+
 	// These need the other logs, and are set by nodes.Set.FindPeriods.
 	Ended    Ending
 	Loop     *CrashLoop // the crash loop that it is part of, or nil
@@ -86,6 +88,9 @@ const maxStartupPause = 10 * time.Second
 // Split divides the ordered matches of a node into process lifetimes. If hasController is set, router startups and
 // shutdowns are those of an embedded router. Unless runningAt is zero, a process was already running at that time,
 // before the first match.
+//
+// A process that logs only warnings, or that fails before its first record, logs no startup. After the last startup in
+// the log, a supervisor's start therefore begins a lifetime too.
 func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*Lifetime {
 	var all []*Lifetime
 	var run *Lifetime
@@ -95,6 +100,7 @@ func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*L
 	}
 
 	matches = withLastStarts(matches)
+	silentFrom := firstAfterStartups(matches, hasController)
 	for i, m := range matches {
 		isCrash := m.Effect == effect.Crashed || m.Effect == effect.Panicked
 		if isCrash && isAlsoFailedStart(m, matches[i+1:]) {
@@ -103,13 +109,17 @@ func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*L
 
 		startup := IsStartup(m, hasController)
 		isRestart := startup && run != nil && run.isSupersededBy(m)
-		if run == nil || isRestart || run.hasExitedBefore(m) {
+		isLaunch := i >= silentFrom && run != nil && run.isReplacedAt(m)
+		if run == nil || isRestart || isLaunch || run.hasExitedBefore(m) {
 			if run != nil {
 				run.endBefore(m)
 			}
 			run = &Lifetime{From: m.At}
 			if m.Effect == effect.Starting || startup && startsRouterOrClient(m) {
 				run.FirstLine = m
+			}
+			if isLaunch {
+				run.Launch = m
 			}
 			all = append(all, run)
 		}
@@ -125,9 +135,11 @@ func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*L
 		if m.Effect != effect.RouterStopping || !hasController {
 			run.noteStartupOrExit(m)
 		}
+		run.noteSupervision(m)
 	}
 
 	if run != nil {
+		run.endAtStopRequest()
 		run.Exit = cmp.Or(run.Exit, ExitLogEnd)
 	}
 	return all
@@ -173,6 +185,7 @@ func (l *Lifetime) startsOverAt(m *event.Match) bool {
 
 // endBefore completes the lifetime, given the first line of the next process.
 func (l *Lifetime) endBefore(next *event.Match) {
+	l.endAtStopRequest()
 	if l.Exit == "" {
 		l.Exit = ExitSilent
 		if l.EndsAfterSnapshot() {

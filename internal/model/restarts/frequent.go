@@ -6,8 +6,6 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/data/event/capture"
-	"zlog/internal/data/event/effect"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
 )
@@ -60,44 +58,14 @@ func Frequent(n *nodes.Node, since time.Time) (diagnosis.Restarts, bool) {
 }
 
 // listRestarts returns the restarts that a node or its supervisor logged, in order.
-func listRestarts(n *nodes.Node) []restart {
-	var all []restart
+func listRestarts(n *nodes.Node) (all []restart) {
 	for i, next := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
 		prev := n.Lifetimes[i]
-		wasStopped := prev.Exit == process.ExitSilent &&
-			slices.ContainsFunc(n.MatchesBetween(prev.From, next.From), isStop)
+		wasStopped := prev.Exit == process.ExitSilent && prev.StopRequest != nil
 		all = append(all, restart{
 			at: next.From, unseen: prev.Exit == process.ExitInGap,
 			orderly: prev.Exit == process.ExitClean || prev.Exit == process.ExitSnapshot || wasStopped,
 		})
 	}
-
-	all = append(all, supervisedRestarts(n)...)
-	slices.SortStableFunc(all, func(a, b restart) int { return a.at.Compare(b.at) })
 	return all
-}
-
-// supervisedRestarts returns the restarts that only the supervisor logged, as for a process that logs only warnings.
-func supervisedRestarts(n *nodes.Node) (all []restart) {
-	wasStopped, hasExited := false, false
-	for _, m := range n.Matches {
-		wasStopped = wasStopped || isStop(m)
-		hasExited = hasExited || m.Effect == effect.ServiceExited
-		if m.Effect != effect.ServiceStarted {
-			continue
-		}
-
-		started := n.StartedBetween(m.At.Add(-event.Nearby), m.At.Add(event.Nearby))
-		isListed := slices.ContainsFunc(started, func(l *process.Lifetime) bool { return l != n.Lifetimes[0] })
-		if (wasStopped || hasExited) && !isListed {
-			all = append(all, restart{at: m.At, orderly: wasStopped})
-		}
-		wasStopped, hasExited = false, false
-	}
-	return all
-}
-
-// isStop reports whether m shows that a process was asked to stop.
-func isStop(m *event.Match) bool {
-	return m.Effect == effect.Stopping || m.Effect == effect.RouterStopping || m.Capture(capture.StopRequested) != ""
 }

@@ -1,6 +1,8 @@
 package views
 
 import (
+	"cmp"
+
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -50,7 +52,7 @@ func (l *momentList) addProcesses(n *nodes.Node, stuck map[*event.Match]bool) {
 // addStart adds the start of the node's i-th process, if the log shows it.
 func (l *momentList) addStart(n *nodes.Node, i int) {
 	run := n.Lifetimes[i]
-	line := run.Start
+	line := cmp.Or(run.Start, run.Launch)
 	if line == nil && !n.HasController {
 		line = run.FirstLine
 	}

@@ -16,7 +16,7 @@ import (
 // withPlatformState corrects the successes around the last exit of a container by its present state.
 func (j *judge) withPlatformState(successes []time.Time, exit *event.Match) []time.Time {
 	// Every turn of a loop logs a start. Kubernetes keeps the logs of only two runs, so its own count shows a loop.
-	if exit.Capture(capture.Looping) != "" || exit.Effect == effect.ServiceExited && j.History.KeepsExiting(exit.Node) {
+	if exit.Capture(capture.Looping) != "" || exit.Effect == effect.ServiceExited && j.endsInLaunchLoop(exit.Node) {
 		return generic.Filter(successes, func(at time.Time) bool { return at.Before(exit.LastAt) })
 	}
 
@@ -29,6 +29,12 @@ func (j *judge) withPlatformState(successes []time.Time, exit *event.Match) []ti
 		return slices.Insert(slices.Clone(successes), i, restarted)
 	}
 	return successes
+}
+
+// endsInLaunchLoop reports whether the last start of a node is one more turn of a loop that only its supervisor logs.
+func (j *judge) endsInLaunchLoop(node string) bool {
+	last := j.History.PeriodsOf(node).Last().Process
+	return last != nil && last.Launch != nil && last.Loop != nil
 }
 
 // excuseOtherPods lowers the findings about past exits of other programs' pods, which are ready again, if the logs show
