@@ -253,6 +253,7 @@ func unitLines(entries string) (text string) {
 	messages := map[string]string{
 		"starts": "Started ziti-edge-tunnel.service - Ziti Edge Tunnel.",
 		"stops":  "Stopping ziti-edge-tunnel.service - Ziti Edge Tunnel...",
+		"halts":  "Stopped ziti-edge-tunnel.service - Ziti Edge Tunnel.",
 		"exits":  "ziti-edge-tunnel.service: Main process exited, code=exited, status=1/FAILURE",
 		"127":    "ziti-edge-tunnel.service: Main process exited, code=exited, status=127/n/a",
 		"fails":  "ziti-edge-tunnel.service: Failed with result 'exit-code'.",
@@ -275,10 +276,10 @@ func TestPlatformOutput_ProcessesThatOnlySystemdLogs(t *testing.T) {
 		"restarted after a stop":  {"10:00 stops exits, 20:00 starts", "running.*started at 09:20:00", "^●"},
 		"a loop":                  {loop, "crash loop.*crashed 4 times", "^✘.*restart loop"},
 		"a loop that is over":     {loop + ", 10:12 starts", "running", "^●.*was in a restart loop"},
-		"a loop that is stopped":  {loop + ", 10:10 stops", "stopped cleanly", "^✘.*shut down at 09:10:10 and has not"},
+		"a loop that is stopped":  {loop + ", 10:10 halts", "stopped on request", "^✘.*shut down at 09:10:10 and has not"},
 		"a status without a rule": {
 			"10:00 127 fails, 10:03 starts 127 fails, 10:06 starts 127 fails", "crashed 3 times", "^✘.*status=127"},
-		"a stop that needs a kill": {"10:00 stops, 11:30 killed", "down.*at 09:11:30", "^✘"},
+		"a stop that needs a kill": {"10:00 stops, 11:30 killed", "stopped on request", "^✘"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			journal := routerLines(0, 9) + unitLines(c.entries) + routerLines(21, 59)
@@ -287,6 +288,37 @@ func TestPlatformOutput_ProcessesThatOnlySystemdLogs(t *testing.T) {
 			zlogtest.CheckText(t, zlogtest.Unwrap(out), c.state, "")
 			_, out, _ = zlogtest.Run(t, journal, "diagnose")
 			zlogtest.CheckText(t, zlogtest.Unwrap(out), c.answer, "")
+		})
+	}
+}
+
+func TestPlatformOutput_FastLoopIsCountedOnce(t *testing.T) {
+	t.Parallel()
+	entries := "10:00 stops exits"
+	for turn := range 15 {
+		entries += fmt.Sprintf(", 10:%02d starts exits", 1+3*turn)
+	}
+
+	for end, want := range map[string]string{"": "crash loop", ", 10:46 starts": "running.*started at 09:10:46"} {
+		journal := routerLines(0, 9) + unitLines(entries+end) + routerLines(11, 59)
+		_, out, _ := zlogtest.Run(t, journal, "state")
+		zlogtest.CheckText(t, zlogtest.Unwrap(out), want, "")
+		_, out, _ = zlogtest.Run(t, journal, "timeline")
+		zlogtest.CheckText(t, out, "crashed 15 times", "")
+	}
+}
+
+func TestPlatformOutput_OtherUnitEndsNoProcess(t *testing.T) {
+	t.Parallel()
+	const stop = "2026-11-22T09:10:00+0000 gw systemd[1]: Stopping %s.service - Job...\n"
+	for name, c := range map[string]struct{ journal, want string }{
+		"the console":               {routerLines(0, 9) + fmt.Sprintf(stop, "ziti-console"), "running"},
+		"the router logs on":        {routerLines(0, 9) + fmt.Sprintf(stop, "ziti-backup") + routerLines(11, 30), "running"},
+		"a custom unit of a router": {routerLines(0, 9) + fmt.Sprintf(stop, "ziti-er1"), "stopped"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, out, _ := zlogtest.Run(t, c.journal, "state")
+			zlogtest.CheckText(t, out, "router +"+c.want, "")
 		})
 	}
 }

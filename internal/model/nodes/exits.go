@@ -53,11 +53,16 @@ func (s *Set) endOf(n *Node, l *process.Lifetime, next time.Time, writes []time.
 		return process.Ending{At: l.End.At, State: state, Basis: process.Logged, Line: l.End}
 	}
 
-	after := n.MatchesBetween(last, next)
-	after = after[slices.Index(after, l.Launch)+1:] // the previous exit may have the same timestamp
+	after := between(n.ownMatches, last, next)
 	// Its last line is at 08:00, and systemd logs "Main process exited" at 09:00.
-	if i := slices.IndexFunc(after, reportsExit); i >= 0 {
-		return process.Ending{At: after[i].At, State: diagnosis.MemberCrashed, Basis: process.Logged, Line: after[i]}
+	var exit *event.Match
+	if l.Launch != nil { // the exit before its start may have the same timestamp
+		exit = l.ExitReport
+	} else if i := slices.IndexFunc(after, reportsExit); i >= 0 {
+		exit = after[i]
+	}
+	if exit != nil {
+		return process.Ending{At: exit.At, State: diagnosis.MemberCrashed, Basis: process.Logged, Line: exit}
 	}
 
 	// Its log ends at 09:00, and it may still be running.

@@ -51,10 +51,11 @@ type Node struct {
 	Sources   []string
 	// Sequences divides its pieces into those that can be read one after the other, such as rotated files. The first
 	// is the log of the process. Each of the others overlaps with it, or is from a supervisor or a companion program.
-	Sequences [][]streams.Key
-	First     time.Time // time of its first line, on the common clock
-	Last      time.Time
-	Lifetimes []*process.Lifetime
+	Sequences  [][]streams.Key
+	First      time.Time // time of its first line, on the common clock
+	Last       time.Time
+	Lifetimes  []*process.Lifetime
+	ownMatches []*event.Match // those from which the lifetimes follow; see withoutOtherUnits
 
 	VersionChanges []*VersionChange // in order
 

@@ -17,14 +17,16 @@ import (
 func (s *Set) FindPeriods() {
 	var lastActive time.Time
 	for _, n := range s.Nodes {
-		if n.HasRecords() && !n.Quiet {
-			lastActive = event.Later(lastActive, n.Last)
+		if n.HasRecords() && !n.Quiet && n.Kind() != diagnosis.Tunneler {
+			lastActive = event.Later(lastActive, n.lastRecord().Add(-n.Offset))
 		}
 	}
 
 	for _, n := range s.Nodes {
 		s.dateExits(n)
-		process.TimeLastLaunch(n.Lifetimes, s.End(), lastActive)
+		if !n.logsEveryStartup() {
+			process.TimeLastLaunch(n.Lifetimes, s.End(), lastActive)
+		}
 		process.FindLoops(n.Lifetimes)
 		if n.isOnlyMentioned() {
 			continue
@@ -33,6 +35,13 @@ func (s *Set) FindPeriods() {
 			n.addPeriodsOf(i)
 		}
 	}
+}
+
+// logsEveryStartup reports whether a log of n that ends with a supervisor's start ends before the process is up. That
+// is not so for a tunneler, whose level is raised only for a while.
+func (n *Node) logsEveryStartup() bool {
+	hasStartup := func(l *process.Lifetime) bool { return l.StartLine() != nil }
+	return n.Kind() != diagnosis.Tunneler && slices.ContainsFunc(n.Lifetimes, hasStartup)
 }
 
 // addPeriodsOf adds the period in which the node's i-th process ran, and the one that follows it.
@@ -61,7 +70,7 @@ func (n *Node) addPeriodsOf(i int) {
 	}
 
 	running := process.Period{From: l.From, State: diagnosis.MemberRunning, Basis: process.Logged, Process: l}
-	running.Line = cmp.Or(l.StartLine(), l.Launch)
+	running.Line = l.StartOrLaunch()
 	if running.Line != nil {
 		running.Since = l.From
 		if l.Start == nil && l.FirstLine == nil && running.Line.At.Sub(l.From) > process.MaxStorageOpenDelay {
@@ -95,7 +104,7 @@ func (n *Node) addPeriodsOf(i int) {
 // neverFinishedStarting reports whether a process was over before it could serve anything. Its lines then do not show
 // that the node was running. before is the period that precedes its start.
 func (n *Node) neverFinishedStarting(l *process.Lifetime, before process.Period) bool {
-	if cmp.Or(l.StartLine(), l.Launch) == nil || l.Ended.At.Sub(l.From) >= raftlog.MaxListenDelay {
+	if l.StartOrLaunch() == nil || l.Ended.At.Sub(l.From) >= raftlog.MaxListenDelay {
 		return false
 	}
 	if l.Exit == process.ExitLogEnd && l.Ended.State == "" { // the log ends during a further turn of a loop

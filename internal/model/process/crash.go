@@ -51,10 +51,14 @@ func isAlsoFailedStart(m *event.Match, later []*event.Match) bool {
 // hasExitedBefore reports whether m is the fatal line or the panic of a later process, which exited before it logged
 // its startup.
 func (l *Lifetime) hasExitedBefore(m *event.Match) bool {
-	isFatal := m.Effect == effect.Crashed && m.Level == event.LevelFatal
-	isFatalAgain := isFatal && l.Exit == ExitCrashed
+	crashesAgain := m.Effect == effect.Crashed && l.Exit == ExitCrashed
 	panicsAgain := m.Effect == effect.Panicked && l.Exit == ExitPanic
-	return (isFatalAgain || panicsAgain) && m.At.Sub(l.End.LastAt) > event.Simultaneous
+	return isOwnCrash(m) && (crashesAgain || panicsAgain) && m.At.Sub(l.End.LastAt) > event.Simultaneous
+}
+
+// isOwnCrash reports whether m is a fatal line or a panic, which the process itself logs.
+func isOwnCrash(m *event.Match) bool {
+	return m.Effect == effect.Panicked || m.Effect == effect.Crashed && m.Level == event.LevelFatal
 }
 
 // withLastStarts returns matches with one more for each start that survived a fast crash loop. The record counts the
@@ -62,15 +66,9 @@ func (l *Lifetime) hasExitedBefore(m *event.Match) bool {
 func withLastStarts(matches []*event.Match) []*event.Match {
 	var survivors []*event.Match
 	for i, m := range matches {
-		isStart := effect.IsStartup(m.Effect) && m.Effect != effect.StartFailed || m.Effect == effect.ServiceStarted
+		isStart := effect.IsStartup(m.Effect) && m.Effect != effect.StartFailed
 		if isStart && m.Count > 1 && outlivesCrashes(m, matches[i+1:]) {
-			last := *m
-			last.LoggedAt = m.LastLoggedAt
-			last.At = m.LastAt
-			last.Count = 1
-			last.Repeats = nil
-			last.Like = m.Quotable()
-			survivors = append(survivors, &last)
+			survivors = append(survivors, lastRepeat(m))
 		}
 	}
 
@@ -81,6 +79,17 @@ func withLastStarts(matches []*event.Match) []*event.Match {
 	return slices.SortedStableFunc(slices.Values(append(survivors, matches...)), byTime)
 }
 
+// lastRepeat returns a match for the last of the lines that m counts.
+func lastRepeat(m *event.Match) *event.Match {
+	last := *m
+	last.LoggedAt = m.LastLoggedAt
+	last.At = m.LastAt
+	last.Count = 1
+	last.Repeats = nil
+	last.Like = m.Quotable()
+	return &last
+}
+
 // outlivesCrashes reports whether there are crashes between the starts that m stands for, and all precede the last.
 func outlivesCrashes(m *event.Match, later []*event.Match) (outlives bool) {
 	for _, next := range later {
@@ -88,7 +97,7 @@ func outlivesCrashes(m *event.Match, later []*event.Match) (outlives bool) {
 			break
 		}
 		switch next.Effect {
-		case effect.StartFailed, effect.Panicked, effect.Crashed, effect.ServiceExited:
+		case effect.StartFailed, effect.Panicked, effect.Crashed:
 			outlives = next.LastAt.Before(m.LastAt)
 			if !outlives {
 				return false

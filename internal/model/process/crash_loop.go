@@ -21,8 +21,9 @@ const (
 type CrashLoop struct {
 	From, Last time.Time // the first and the last crash
 	// Until is the start of the first process that outlived those of the loop. It is zero if the logs show none.
-	Until time.Time
-	Count int
+	Until        time.Time
+	EndIsAssumed bool // the logs end with the start at Until, so that it may be one more turn
+	Count        int
 	// The first and the last start that followed one of the crashes. They are zero if there was none.
 	FirstRestart, LastRestart time.Time
 	Line                      *event.Match // the last line that shows a crash; nil if none was logged
@@ -42,7 +43,7 @@ func (l *Lifetime) Crashes() int {
 	case l.Exit == ExitSilent && l.Ended.State == "": // many clients never log a shutdown, so only a short run counts
 		return generic.Btoi(l.StartLine() != nil && l.Ended.At.Sub(l.From) <= maxLoopWindow)
 	case l.Launch != nil && l.CrashLine() != nil:
-		return l.CrashLine().Count
+		return l.launches
 	case l.Exit == ExitSilent, l.Exit == ExitLogEnd && l.Ended.Basis == Logged:
 		return 1
 	}
@@ -121,12 +122,13 @@ func (c *CrashLoop) add(l *Lifetime) {
 // endWith ends the loop at the start of the next process, unless the log ends before that process has outlived those
 // of the loop. It is then the loop's latest turn.
 func (c *CrashLoop) endWith(next *Lifetime) {
-	age := cmp.Or(next.silentRun, next.runTime())
-	if next.Exit == ExitLogEnd && age <= 2*c.longestRun+event.Simultaneous {
+	hasOutlived := next.runTime() > 2*c.longestRun+event.Simultaneous
+	if next.Exit == ExitLogEnd && !hasOutlived && !next.isAssumedUp {
 		next.Loop = c
 		return
 	}
 	c.Until = next.From
+	c.EndIsAssumed = next.isAssumedUp && !hasOutlived
 }
 
 // CrashLoopAt returns the crash loop that the node is in at a time within the period, as reports show it, or nil.
@@ -170,7 +172,7 @@ func FindSlowLoop(all []*Lifetime, from, last time.Time, maxBurstPause time.Dura
 	}
 	interval := crashes[len(crashes)-1].Sub(crashes[0]) / time.Duration(turns-1)
 	loop := SlowLoop{From: crashes[0], Count: len(crashes), Interval: interval}
-	if !loop.MayContinueAfter(all[len(all)-1].silentRun) {
+	if last := all[len(all)-1]; last.isAssumedUp || !loop.MayContinueAfter(last.silentRun) {
 		return SlowLoop{}
 	}
 	return loop

@@ -89,8 +89,8 @@ const maxStartupPause = 10 * time.Second
 // shutdowns are those of an embedded router. Unless runningAt is zero, a process was already running at that time,
 // before the first match.
 //
-// A process that logs only warnings, or that fails before its first record, logs no startup. After the last startup in
-// the log, a supervisor's start therefore begins a lifetime too.
+// A process that logs only warnings, or that fails before its first record, logs no startup. After the last startup or
+// panic in the log, a supervisor's start therefore begins a lifetime too.
 func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*Lifetime {
 	var all []*Lifetime
 	var run *Lifetime
@@ -99,8 +99,7 @@ func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*L
 		all = append(all, run)
 	}
 
-	matches = withLastStarts(matches)
-	silentFrom := firstAfterStartups(matches, hasController)
+	matches, silentFrom := withSilentTurns(withLastStarts(matches), hasController)
 	for i, m := range matches {
 		isCrash := m.Effect == effect.Crashed || m.Effect == effect.Panicked
 		if isCrash && isAlsoFailedStart(m, matches[i+1:]) {
@@ -140,6 +139,10 @@ func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*L
 
 	if run != nil {
 		run.endAtStopRequest()
+		// A stop between two turns of a loop has no request, because no process runs.
+		if run.Launch != nil && matches[len(matches)-1].Capture(capture.UnitStopped) != "" {
+			run.endWithStop(matches[len(matches)-1])
+		}
 		run.Exit = cmp.Or(run.Exit, ExitLogEnd)
 	}
 	return all
@@ -152,6 +155,9 @@ func IsStartup(m *event.Match, hasController bool) bool {
 
 // StartLine returns the line that shows the start of the process, or nil if the log lacks it.
 func (l *Lifetime) StartLine() *event.Match { return cmp.Or(l.Start, l.FirstLine, l.LastStartupLine) }
+
+// StartOrLaunch returns the StartLine of the process, or else its supervisor's line, or nil.
+func (l *Lifetime) StartOrLaunch() *event.Match { return cmp.Or(l.StartLine(), l.Launch) }
 
 // IsFailedStart reports whether the process has no event other than its failure to start.
 func (l *Lifetime) IsFailedStart() bool { return l.Failed && l.Start == nil }

@@ -1,7 +1,6 @@
 package process
 
 import (
-	"math"
 	"slices"
 	"time"
 
@@ -10,54 +9,86 @@ import (
 	"zlog/internal/data/event/effect"
 )
 
-// maxStopTime is how long a normal stop takes. ziti-edge-tunnel then exits with status 1, and may log nothing.
-const maxStopTime = 10 * time.Second
+// maxStopTime is how long after a request to stop a process may still run. systemd kills it after 90 seconds.
+const maxStopTime = 2 * time.Minute
 
 // Supervision is what the supervisor of a process, such as systemd, logs about it.
 type Supervision struct {
 	Launch      *event.Match // its start, if the process logged no startup; see Split
 	StopRequest *event.Match // the last request to stop it, or nil
+	ExitReport  *event.Match // the last report of its exit, or nil
 
-	exitReport *event.Match  // the last report of an exit, or nil
-	launches   int           // how many starts the lifetime stands for
-	loggedOn   bool          // the process kept logging after StopRequest
-	silentRun  time.Duration // how long it has run since Launch; see TimeLastLaunch
+	launches int  // how many starts the lifetime stands for
+	loggedOn bool // the process kept logging after StopRequest
+
+	// These are set by TimeLastLaunch.
+	silentRun   time.Duration // how long it has run since Launch, if other logs show that
+	isAssumedUp bool          // no log shows that
 }
 
 // TimeLastLaunch notes for how long the last process has run, if only its supervisor's start shows it. The exits must
 // already be dated. end is that of all logs, and lastActive that of the logs that go on while all is well.
 //
-// A supervisor's log ends with the last start however long ago that was. The process is therefore taken to have stayed
-// up, unless an active log goes on to within one run of that start. The shorter the runs of a loop, the less likely it
-// is that a log was collected during one.
+// A supervisor's log ends with the last start however long ago that was. The process is therefore assumed to have
+// stayed up, unless an active log goes on from the first exit until about that start.
 func TimeLastLaunch(all []*Lifetime, end, lastActive time.Time) {
 	i := len(all) - 1
 	if i < 0 || all[i].Launch == nil || all[i].Ended.State != "" {
 		return
 	}
-	if slices.ContainsFunc(all, func(l *Lifetime) bool { return l.StartLine() != nil }) {
-		return // the program logs its startup, so its log ends as this process begins
+
+	last, previous := all[i], all[i-1]
+	slack := max(previous.runTime(), event.Nearby)
+	if exit := previous.ExitReport; exit != nil && exit.Capture(capture.NotExecuted) != "" {
+		slack = 0 // that failure would have come with the start
 	}
 
-	all[i].silentRun = math.MaxInt64
-	if all[i].From.Sub(lastActive) <= all[i-1].runTime() {
-		all[i].silentRun = end.Sub(all[i].From)
-	}
+	last.silentRun = end.Sub(last.From)
+	isManual := last.From.Sub(previous.Ended.At) > event.Nearby // systemd restarts a unit within seconds
+	last.isAssumedUp = isManual || !lastActive.After(all[0].Ended.At) || last.From.Sub(lastActive) > slack
 }
 
-// firstAfterStartups returns the index of the first match that follows all startup lines, including the repeats that a
-// match counts.
-func firstAfterStartups(matches []*event.Match, hasController bool) (first int) {
-	var last time.Time
+// withSilentTurns prepares the matches that follow the last startup or crash that a process logged itself, and
+// returns the index of the first of them. The record counts the lines of a fast loop together, so the last of each such
+// series gets a match of its own.
+func withSilentTurns(matches []*event.Match, hasController bool) (all []*event.Match, first int) {
+	var lastOwn time.Time
 	for i, m := range matches {
-		if IsStartup(m, hasController) {
-			last = event.Later(last, m.LastAt)
+		if IsStartup(m, hasController) || isOwnCrash(m) {
+			lastOwn = event.Later(lastOwn, m.LastAt)
 			first = i + 1
-		} else if m.At.Before(last) {
+		} else if m.At.Before(lastOwn) {
 			first = i + 1
 		}
 	}
-	return first
+
+	isRepeatedTurn := func(m *event.Match) bool {
+		return m.Count > 1 && (m.Effect == effect.ServiceStarted || m.Effect == effect.ServiceExited)
+	}
+	if !slices.ContainsFunc(matches[first:], isRepeatedTurn) {
+		return matches, first
+	}
+
+	var starts, rest, exits []*event.Match
+	for _, m := range matches[first:] {
+		switch {
+		case !isRepeatedTurn(m):
+		case m.Effect == effect.ServiceStarted:
+			starts = append(starts, lastRepeat(m))
+			earlier := *m
+			earlier.Count--
+			m = &earlier
+		default:
+			last := lastRepeat(m)
+			last.Count = m.Count // its line number is that of the first
+			exits = append(exits, last)
+		}
+		rest = append(rest, m)
+	}
+
+	all = slices.Concat(matches[:first], starts, rest, exits) // within a second, a start precedes its exit
+	slices.SortStableFunc(all[first:], func(a, b *event.Match) int { return a.At.Compare(b.At) })
+	return all, first
 }
 
 // noteSupervision updates the Supervision of the lifetime with one of its lines.
@@ -67,44 +98,51 @@ func (l *Lifetime) noteSupervision(m *event.Match) {
 		l.StopRequest = m
 		l.loggedOn = false
 	case m.Effect == effect.ServiceExited:
-		l.exitReport = m
+		l.ExitReport = m
 	case m.Effect == effect.ServiceStarted:
 		l.launches += m.Count
 	case m.Level != event.LevelUnknown && l.StopRequest != nil:
-		l.loggedOn = m.LastAt.Sub(l.StopRequest.LastAt) > maxStopTime || effect.IsStartup(m.Effect) || l.loggedOn
+		l.loggedOn = l.loggedOn || effect.IsStartup(m.Effect) || m.LastAt.Sub(l.StopRequest.LastAt) > maxStopTime
 	}
 }
 
-// runTime returns how long the process ran. Repeated lines are counted together, so in a long loop a lifetime may stand
-// for many turns, and the result is their mean.
+// runTime returns how long the process ran. If the lifetime stands for several turns of a loop, that is their mean.
 func (l *Lifetime) runTime() time.Duration {
-	if l.Launch == nil || l.exitReport == nil {
+	if l.Launch == nil {
 		return l.Ended.At.Sub(l.From)
 	}
-	return l.exitReport.LastAt.Sub(l.From) / time.Duration(max(1, l.launches, l.exitReport.Count))
+	return max(l.silentRun, l.Ended.At.Sub(l.From)/time.Duration(max(1, l.launches)))
 }
 
 // isReplacedAt reports whether m is a supervisor's start of the next process. That line may also follow the first lines
 // of the process that it starts, so something must show that l has ended.
 func (l *Lifetime) isReplacedAt(m *event.Match) bool {
-	return m.Effect == effect.ServiceStarted && (l.Exit != "" || l.StopRequest != nil || l.exitReport != nil)
+	return m.Effect == effect.ServiceStarted && (l.Exit != "" || l.StopRequest != nil || l.ExitReport != nil)
 }
 
-// endAtStopRequest takes the request to stop for the shutdown of a process that logged no exit. It does not if the
-// process went on logging, had to be killed, or had run and crashed. A request between two turns of a loop ends that
-// loop.
+// endAtStopRequest takes the request to stop for the shutdown of a process that logged no exit, unless the process had
+// already exited, outlived the request or did not react to it.
 func (l *Lifetime) endAtStopRequest() {
-	if l.Exit != "" || l.StopRequest == nil || l.loggedOn {
+	if l.StopRequest == nil || l.loggedOn {
 		return
 	}
-	if l.exitReport != nil {
-		took := l.exitReport.LastAt.Sub(l.StopRequest.LastAt)
-		if took > maxStopTime || took < 0 && l.Launch == nil {
+	if exit := l.ExitReport; exit != nil {
+		wasHung := l.Start != nil // a controller that logs its startup also logs a shutdown
+		if took := exit.LastAt.Sub(l.StopRequest.LastAt); took < 0 || took > maxStopTime || wasHung {
 			return
 		}
 	}
-
-	l.Exit = ExitClean
-	l.End = l.StopRequest
-	l.Shutdown = l.StopRequest
+	l.endWithStop(l.StopRequest)
 }
+
+// endWithStop ends a process that logged no exit with its supervisor's line about a stop.
+func (l *Lifetime) endWithStop(m *event.Match) {
+	if l.Exit == "" {
+		l.Exit = ExitClean
+		l.End = m
+		l.Shutdown = m
+	}
+}
+
+// IsStoppedSilently reports whether only its supervisor logged the shutdown of the process.
+func (l *Lifetime) IsStoppedSilently() bool { return l.Exit == ExitClean && l.End.Effect == "" }

@@ -177,6 +177,8 @@ func describeExit(l *process.Lifetime) string {
 	switch {
 	case l.IsFailedStart():
 		return "failed to start"
+	case l.IsStoppedSilently():
+		return "stopped on request"
 	case l.Exit == process.ExitInGap || l.End != nil && l.Ended.Line == l.End:
 		return exitDescriptions[l.Exit]
 	case l.Ended.State == "" && l.Exit == process.ExitLogEnd:

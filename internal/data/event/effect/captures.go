@@ -88,6 +88,8 @@ var captures = map[Effect][]Capture{
 	Replicating:        AnyValue("suffrage"),
 	RouterDeleted:      AnyValue("routerId"),
 	RouterStarting:     AnyValue("release router-id version"),
+	ServiceExited:      AnyValue("not-executed systemd-unit"),
+	ServiceStarted:     AnyValue("systemd-unit"),
 	SnapshotApplied:    AnyValue("index"),
 	Started:            AnyValue("id version"),
 	Unreachable: append(AnyValue("caller error-name suffrage"),
