@@ -14,7 +14,7 @@ signatures:
       - Stopping Ziti Edge Tunnel
     capture:
       stop-requested: {text: "yes"}
-      systemd-unit: {field: msg, regex: '([\w@.-]+)\.service\b'}
+      systemd-unit: {field: msg, regex: 'St\w+ (?:Open)?([\w@. -]+?)(?:\.service\b|\.+$)'}
     meaning: A user, a job or the host's shutdown asked systemd to stop or restart the process.
     samples:
       match: ['Oct 20 09:00:00 gw1 systemd[1]: Stopping ziti-edge-tunnel.service - Ziti Edge Tunnel...']
@@ -32,7 +32,7 @@ signatures:
       - Stopped Ziti Edge Tunnel
     capture:
       unit-stopped: {text: "yes"}
-      systemd-unit: {field: msg, regex: '([\w@.-]+)\.service\b'}
+      systemd-unit: {field: msg, regex: 'St\w+ (?:Open)?([\w@. -]+?)(?:\.service\b|\.+$)'}
     meaning: systemd has stopped the unit, on request or before restarting it.
     samples:
       match: ['Oct 20 09:00:00 gw1 systemd[1]: Stopped ziti-edge-tunnel.service - Ziti Edge Tunnel.']

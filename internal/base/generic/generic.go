@@ -43,13 +43,3 @@ func Group[T any, K comparable](list []T, key func(T) K) (groups [][]T) {
 	}
 	return groups
 }
-
-// LastIndexFunc returns the index of the last element of list for which holds is true, or -1.
-func LastIndexFunc[T any](list []T, holds func(T) bool) int {
-	for i, v := range slices.Backward(list) {
-		if holds(v) {
-			return i
-		}
-	}
-	return -1
-}

@@ -10,9 +10,10 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/model/process"
 )
 
-// packagedUnits are the systemd units of OpenZiti's packages that keep running.
+// packagedUnits are the systemd units of OpenZiti's packages that keep running. The console is no kind of node.
 var packagedUnits = map[string]diagnosis.Kind{
 	"ziti-controller": diagnosis.Controller, "ziti-router": diagnosis.Router, "ziti-edge-tunnel": diagnosis.Tunneler,
 	"ziti-console": diagnosis.UnknownKind,
@@ -27,28 +28,47 @@ func (n *Node) withoutOtherUnits() []*event.Match {
 		return n.Matches
 	}
 
-	var lastStartup time.Time
-	hasPackagedUnit := false
-	for _, m := range n.Matches {
-		hasPackagedUnit = hasPackagedUnit || packagedUnits[m.Capture(capture.Unit)] == kind
-		if effect.IsStartup(m.Effect) {
-			lastStartup = event.Later(lastStartup, m.LastLoggedAt)
-		}
-	}
-
+	launchers, lastStartup := n.unitsOfStartups(kind)
 	lastRecord := n.lastRecord()
 	return generic.Filter(n.Matches, func(m *event.Match) bool {
-		unit := m.Capture(capture.Unit)
-		of, isPackaged := packagedUnits[unit]
-		switch {
-		case unit == "":
-			return true
-		case isPackaged, hasPackagedUnit:
+		unit := unitOf(m)
+		if of, isPackaged := packagedUnits[unit]; isPackaged {
 			return of == kind
-		case slices.ContainsFunc(kindWords[kind], func(word string) bool { return strings.Contains(unit, word) }):
+		}
+		if unit == "" || launchers[unit] {
 			return true
 		}
-		// The name says nothing, but a process that logs on without a new startup has not exited.
-		return m.LoggedAt.Before(lastStartup) || lastRecord.Sub(m.LastLoggedAt) <= event.Simultaneous
+
+		// The unit may be any. Its stop shows nothing, and neither does an exit after which the process logs on.
+		logsOn := m.LoggedAt.After(lastStartup) && lastRecord.Sub(m.LastLoggedAt) > event.Simultaneous
+		return m.Effect != "" && !logsOn
 	})
+}
+
+// unitsOfStartups returns the units that systemd started just before a startup of n, unless it then also started the
+// packaged unit. It also returns when the last startup was logged.
+func (n *Node) unitsOfStartups(kind diagnosis.Kind) (units map[string]bool, last time.Time) {
+	units = map[string]bool{}
+	isPackaged := func(m *event.Match) bool { return packagedUnits[unitOf(m)] == kind }
+	isStart := func(m *event.Match) bool { return m.Effect == effect.ServiceStarted }
+	for _, m := range n.Matches {
+		if !effect.IsStartup(m.Effect) {
+			continue
+		}
+
+		last = event.Later(last, m.LastLoggedAt)
+		starts := generic.Filter(n.MatchesBetween(m.At.Add(-process.MaxStorageOpenDelay), m.At), isStart)
+		if !slices.ContainsFunc(starts, isPackaged) {
+			for _, start := range starts {
+				units[unitOf(start)] = true
+			}
+		}
+	}
+	return units, last
+}
+
+// unitOf returns the unit that a line of systemd is about, or "". Before systemd 250 some lines have only its
+// description, such as "Ziti Edge Tunnel".
+func unitOf(m *event.Match) string {
+	return strings.ToLower(strings.ReplaceAll(m.Capture(capture.Unit), " ", "-"))
 }

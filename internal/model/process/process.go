@@ -140,8 +140,10 @@ func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*L
 	if run != nil {
 		run.endAtStopRequest()
 		// A stop between two turns of a loop has no request, because no process runs.
-		if run.Launch != nil && matches[len(matches)-1].Capture(capture.UnitStopped) != "" {
-			run.endWithStop(matches[len(matches)-1])
+		if run.Launch != nil && !run.isRestarting {
+			if last := matches[len(matches)-1]; last.Capture(capture.UnitStopped) != "" {
+				run.endWithStop(last)
+			}
 		}
 		run.Exit = cmp.Or(run.Exit, ExitLogEnd)
 	}

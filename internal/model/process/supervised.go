@@ -14,12 +14,14 @@ const maxStopTime = 2 * time.Minute
 
 // Supervision is what the supervisor of a process, such as systemd, logs about it.
 type Supervision struct {
-	Launch      *event.Match // its start, if the process logged no startup; see Split
-	StopRequest *event.Match // the last request to stop it, or nil
-	ExitReport  *event.Match // the last report of its exit, or nil
+	Launch          *event.Match // its start, if the process logged no startup; see Split
+	StopRequest     *event.Match // the last request to stop it, or nil
+	ExitReport      *event.Match // the last report of its exit, or nil
+	StoppedSilently bool         // only the supervisor logged its shutdown
 
-	launches int  // how many starts the lifetime stands for
-	loggedOn bool // the process kept logging after StopRequest
+	launches     int  // how many starts the lifetime stands for
+	isRestarting bool // the supervisor has scheduled the next start
+	loggedOn     bool // the process kept logging after StopRequest
 
 	// These are set by TimeLastLaunch.
 	silentRun   time.Duration // how long it has run since Launch, if other logs show that
@@ -71,16 +73,14 @@ func withSilentTurns(matches []*event.Match, hasController bool) (all []*event.M
 
 	var starts, rest, exits []*event.Match
 	for _, m := range matches[first:] {
-		switch {
-		case !isRepeatedTurn(m):
-		case m.Effect == effect.ServiceStarted:
+		if m.Count > 1 && m.Effect == effect.ServiceStarted {
 			starts = append(starts, lastRepeat(m))
 			earlier := *m
 			earlier.Count--
 			m = &earlier
-		default:
+		} else if isRepeatedTurn(m) {
 			last := lastRepeat(m)
-			last.Count = m.Count // its line number is that of the first
+			last.Count = m.Count // so that its line number is known to be that of an earlier exit
 			exits = append(exits, last)
 		}
 		rest = append(rest, m)
@@ -99,6 +99,8 @@ func (l *Lifetime) noteSupervision(m *event.Match) {
 		l.loggedOn = false
 	case m.Effect == effect.ServiceExited:
 		l.ExitReport = m
+	case m.Capture(capture.RestartScheduled) != "":
+		l.isRestarting = true
 	case m.Effect == effect.ServiceStarted:
 		l.launches += m.Count
 	case m.Level != event.LevelUnknown && l.StopRequest != nil:
@@ -127,8 +129,8 @@ func (l *Lifetime) endAtStopRequest() {
 		return
 	}
 	if exit := l.ExitReport; exit != nil {
-		wasHung := l.Start != nil // a controller that logs its startup also logs a shutdown
-		if took := exit.LastAt.Sub(l.StopRequest.LastAt); took < 0 || took > maxStopTime || wasHung {
+		wouldLogShutdown := l.Start != nil // a controller that logs its startup
+		if took := exit.LastAt.Sub(l.StopRequest.LastAt); took < 0 || took > maxStopTime || wouldLogShutdown {
 			return
 		}
 	}
@@ -141,8 +143,6 @@ func (l *Lifetime) endWithStop(m *event.Match) {
 		l.Exit = ExitClean
 		l.End = m
 		l.Shutdown = m
+		l.StoppedSilently = true
 	}
 }
-
-// IsStoppedSilently reports whether only its supervisor logged the shutdown of the process.
-func (l *Lifetime) IsStoppedSilently() bool { return l.Exit == ExitClean && l.End.Effect == "" }

@@ -128,9 +128,10 @@ func (v *Views) peerBack(l loss) time.Time {
 	}
 
 	if peer := v.Node(l.Peer); peer != nil {
-		for i := 1; i < len(peer.Lifetimes); i++ {
-			if r := peer.Lifetimes[i]; !r.Failed && r.From.After(l.Last.Add(-raftlog.MaxListenDelay)) &&
-				peer.Lifetimes[i-1].To.Before(l.Last.Add(event.Nearby)) {
+		runs := peer.LoggedLifetimes()
+		for i := 1; i < len(runs); i++ {
+			if r := runs[i]; !r.Failed && r.From.After(l.Last.Add(-raftlog.MaxListenDelay)) &&
+				runs[i-1].To.Before(l.Last.Add(event.Nearby)) {
 				return r.From
 			}
 		}
@@ -157,10 +158,11 @@ func (v *Views) peerExit(l loss) int {
 		return -1
 	}
 
-	for i, r := range slices.Backward(peer.Lifetimes) {
-		last := i == len(peer.Lifetimes)-1
+	runs := peer.LoggedLifetimes()
+	for i, r := range slices.Backward(runs) {
+		last := i == len(runs)-1
 		if r.To.Before(l.Time.Add(raftlog.MaxDetectionTime)) && (!last || r.End != nil) {
-			if last || peer.Lifetimes[i+1].From.After(l.Time.Add(-raftlog.MaxListenDelay)) {
+			if last || runs[i+1].From.After(l.Time.Add(-raftlog.MaxListenDelay)) {
 				return i
 			}
 			break
@@ -172,7 +174,7 @@ func (v *Views) peerExit(l loss) int {
 // peerStayedDown reports whether the peer of a loss logged its exit, and no start after that.
 func (v *Views) peerStayedDown(l loss) bool {
 	i := v.peerExit(l)
-	return i >= 0 && i == len(v.Node(l.Peer).Lifetimes)-1
+	return i >= 0 && i == len(v.Node(l.Peer).LoggedLifetimes())-1
 }
 
 // describeLoss sets the state of a link at a time after the start of a loss.

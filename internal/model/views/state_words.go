@@ -177,7 +177,7 @@ func describeExit(l *process.Lifetime) string {
 	switch {
 	case l.IsFailedStart():
 		return "failed to start"
-	case l.IsStoppedSilently():
+	case l.StoppedSilently:
 		return "stopped on request"
 	case l.Exit == process.ExitInGap || l.End != nil && l.Ended.Line == l.End:
 		return exitDescriptions[l.Exit]
