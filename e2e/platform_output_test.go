@@ -326,6 +326,28 @@ func TestPlatformOutput_OtherUnitEndsNoProcess(t *testing.T) {
 	}
 }
 
+func TestPlatformOutput_SilentUnitAndOtherLogs(t *testing.T) {
+	t.Parallel()
+	const library = "2026-11-22T09:10:00+0000 gw ziti-edge-tunnel[7]: ziti-edge-tunnel: error while loading shared " +
+		"libraries: libssl.so.1.1: cannot open shared object file: No such file or directory\n"
+	const loop = "10:00 127, 10:03 starts 127, 10:06 starts 127, 10:09 starts"
+	const backup = "2026-11-22T09:10:00+0000 gw systemd[1]: %s.service: Main process exited, code=exited, status=3/n/a\n"
+	const routerStarted = "2026-11-22T09:00:00+0000 gw systemd[1]: Started ziti-router.service - OpenZiti Router.\n"
+
+	for name, c := range map[string]struct{ journal, want, not string }{
+		"it stays up after a loop": {routerLines(0, 9) + unitLines("10:00 starts fails") + library + unitLines(loop) + routerLines(11, 59), "^●", ""},
+		"it is killed now and then": {
+			routerLines(0, 9) + unitLines("10:00 killed, 10:03 starts, 25:00 killed, 25:03 starts, 40:00 killed, 40:03 starts"),
+			"exited abnormally at least 3 times", ""},
+		"a job fails after the last record": {routerStarted + routerLines(0, 9) + fmt.Sprintf(backup, "ziti-backup"), "", "exited abnormally"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, out, _ := zlogtest.Run(t, c.journal, "diagnose")
+			zlogtest.CheckText(t, zlogtest.Unwrap(out), c.want, c.not)
+		})
+	}
+}
+
 func TestPlatformOutput_RequestedExitInExcerpt(t *testing.T) {
 	t.Parallel()
 	const routerStops = `2026-11-22T09:10:00+0000 gw ziti[812]: {"file":"github.com/openziti/ziti/router/router.go:386",` +

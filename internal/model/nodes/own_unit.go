@@ -30,18 +30,44 @@ func (n *Node) withoutOtherUnits() []*event.Match {
 
 	launchers, lastStartup := n.unitsOfStartups(kind)
 	lastRecord := n.lastRecord()
+	isPackaged := slices.ContainsFunc(n.Matches, func(m *event.Match) bool { return packagedUnits[unitOf(m)] == kind })
 	return generic.Filter(n.Matches, func(m *event.Match) bool {
 		unit := unitOf(m)
-		if of, isPackaged := packagedUnits[unit]; isPackaged {
-			return of == kind
-		}
-		if unit == "" || launchers[unit] {
+		of, isKnown := packagedUnits[unit]
+		switch {
+		case unit == "", isKnown:
+			return !isKnown || of == kind
+		case m.LoggedAt.After(lastStartup) && lastRecord.Sub(m.LastLoggedAt) > event.Simultaneous: // the process logs on
+			return false
+		case launchers[unit]:
 			return true
 		}
+		return m.Effect != "" && !isPackaged // the unit may be any, so its stop shows nothing
+	})
+}
 
-		// The unit may be any. Its stop shows nothing, and neither does an exit after which the process logs on.
-		logsOn := m.LoggedAt.After(lastStartup) && lastRecord.Sub(m.LastLoggedAt) > event.Simultaneous
-		return m.Effect != "" && !logsOn
+// startsInOtherLog reports whether systemd starts the unit that it had stopped in the log of another program on the
+// host of n. The first lines of a file go to its first program.
+func (s *Set) startsInOtherLog(n *Node) bool {
+	last := n.LastLifetime()
+	if last == nil || !last.StoppedSilently {
+		return false
+	}
+
+	isStart := func(m *event.Match) bool { return m.Effect == effect.ServiceStarted && unitOf(m) == unitOf(last.End) }
+	return slices.ContainsFunc(s.Nodes, func(o *Node) bool {
+		isNeighbor := o != n && o.Streams[0].Log().Host == n.Streams[0].Log().Host
+		return isNeighbor && slices.ContainsFunc(o.MatchesBetween(last.End.At, Never), isStart)
+	})
+}
+
+// namesOtherProgram reports whether all units in a supervisor's lines are the packaged ones of another kind than p's.
+func namesOtherProgram(lines []*event.Match, p *Node) bool {
+	named := generic.Filter(lines, func(m *event.Match) bool { return unitOf(m) != "" })
+	kind := p.Kind()
+	return len(named) > 0 && kind != diagnosis.UnknownKind && generic.Every(named, func(m *event.Match) bool {
+		of, isKnown := packagedUnits[unitOf(m)]
+		return isKnown && of != kind
 	})
 }
 
@@ -67,7 +93,7 @@ func (n *Node) unitsOfStartups(kind diagnosis.Kind) (units map[string]bool, last
 	return units, last
 }
 
-// unitOf returns the unit that a line of systemd is about, or "". Before systemd 250 some lines have only its
+// unitOf returns the unit that a line of systemd is about, or "". Some lines of an older systemd have only its
 // description, such as "Ziti Edge Tunnel".
 func unitOf(m *event.Match) string {
 	return strings.ToLower(strings.ReplaceAll(m.Capture(capture.Unit), " ", "-"))

@@ -139,12 +139,7 @@ func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*L
 
 	if run != nil {
 		run.endAtStopRequest()
-		// A stop between two turns of a loop has no request, because no process runs.
-		if run.Launch != nil && !run.isRestarting {
-			if last := matches[len(matches)-1]; last.Capture(capture.UnitStopped) != "" {
-				run.endWithStop(last)
-			}
-		}
+		run.endBetweenTurns(matches)
 		run.Exit = cmp.Or(run.Exit, ExitLogEnd)
 	}
 	return all

@@ -25,7 +25,7 @@ type Supervision struct {
 
 	// These are set by TimeLastLaunch.
 	silentRun   time.Duration // how long it has run since Launch, if other logs show that
-	isAssumedUp bool          // no log shows that
+	isAssumedUp bool          // no other log shows when this one was collected
 }
 
 // TimeLastLaunch notes for how long the last process has run, if only its supervisor's start shows it. The exits must
@@ -40,7 +40,9 @@ func TimeLastLaunch(all []*Lifetime, end, lastActive time.Time) {
 	}
 
 	last, previous := all[i], all[i-1]
-	slack := max(previous.runTime(), event.Nearby)
+	// The longer its runs, the likelier a loop is to be collected during one.
+	run := previous.runTime()
+	slack := max(run, min(10*run, event.Related), event.Nearby)
 	if exit := previous.ExitReport; exit != nil && exit.Capture(capture.NotExecuted) != "" {
 		slack = 0 // that failure would have come with the start
 	}
@@ -104,7 +106,8 @@ func (l *Lifetime) noteSupervision(m *event.Match) {
 	case m.Effect == effect.ServiceStarted:
 		l.launches += m.Count
 	case m.Level != event.LevelUnknown && l.StopRequest != nil:
-		l.loggedOn = l.loggedOn || effect.IsStartup(m.Effect) || m.LastAt.Sub(l.StopRequest.LastAt) > maxStopTime
+		isLate := m.LastAt.Sub(l.StopRequest.LastAt) > maxStopTime
+		l.loggedOn = l.loggedOn || isLate || effect.IsStartup(m.Effect)
 	}
 }
 
@@ -129,13 +132,27 @@ func (l *Lifetime) endAtStopRequest() {
 		return
 	}
 	if exit := l.ExitReport; exit != nil {
-		wouldLogShutdown := l.Start != nil // a controller that logs its startup
+		wouldLogShutdown := l.Start != nil // a controller that logs its startup, and so had to be killed
 		if took := exit.LastAt.Sub(l.StopRequest.LastAt); took < 0 || took > maxStopTime || wouldLogShutdown {
 			return
 		}
 	}
 	l.endWithStop(l.StopRequest)
 }
+
+// endBetweenTurns ends the last process of a loop if the log ends with a stop of its unit. That stop has no request,
+// because no process runs.
+func (l *Lifetime) endBetweenTurns(matches []*event.Match) {
+	if l.Launch == nil || l.isRestarting {
+		return
+	}
+	if last := matches[len(matches)-1]; last.Capture(capture.UnitStopped) != "" {
+		l.endWithStop(last)
+	}
+}
+
+// HasStayedUp reports whether other logs show that the process has run for ten minutes since its supervisor started it.
+func (l *Lifetime) HasStayedUp() bool { return !l.isAssumedUp && l.silentRun >= event.Related }
 
 // endWithStop ends a process that logged no exit with its supervisor's line about a stop.
 func (l *Lifetime) endWithStop(m *event.Match) {

@@ -73,8 +73,9 @@ func GoodStarts(hist *history.History, node string) (times []time.Time) {
 		return nil
 	}
 
-	for _, l := range n.Lifetimes {
-		if l.StartLine() != nil && ranWell(hist, n, l) {
+	for i, l := range n.Lifetimes {
+		endsLoop := l.HasStayedUp() && n.Lifetimes[i-1].Loop != nil // a process that logs only warnings shows no work
+		if endsLoop || l.StartLine() != nil && ranWell(hist, n, l) {
 			times = append(times, l.From)
 		}
 	}
