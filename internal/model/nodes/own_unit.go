@@ -37,8 +37,8 @@ func (n *Node) withoutOtherUnits() []*event.Match {
 		switch {
 		case unit == "", isKnown:
 			return !isKnown || of == kind
-		case m.LoggedAt.After(lastStartup) && lastRecord.Sub(m.LastLoggedAt) > event.Simultaneous: // the process logs on
-			return false
+		case m.LoggedAt.After(lastStartup) && lastRecord.Sub(m.LastLoggedAt) > event.Simultaneous:
+			return false // the process logs on
 		case launchers[unit]:
 			return true
 		}
@@ -56,9 +56,20 @@ func (s *Set) startsInOtherLog(n *Node) bool {
 
 	isStart := func(m *event.Match) bool { return m.Effect == effect.ServiceStarted && unitOf(m) == unitOf(last.End) }
 	return slices.ContainsFunc(s.Nodes, func(o *Node) bool {
-		isNeighbor := o != n && o.Streams[0].Log().Host == n.Streams[0].Log().Host
-		return isNeighbor && slices.ContainsFunc(o.MatchesBetween(last.End.At, Never), isStart)
+		return o.isNeighborOf(n) && slices.ContainsFunc(o.MatchesBetween(last.End.At, Never), isStart)
 	})
+}
+
+// HasStayedUp reports whether a process of n has no exit, although another log of its host goes on for ten minutes
+// after its start. The log of another host may have been collected later.
+func (s *Set) HasStayedUp(n *Node, l *process.Lifetime) bool {
+	goesOn := func(o *Node) bool { return o.isNeighborOf(n) && o.Last.Sub(l.From) >= event.Related }
+	return l == n.LastLifetime() && l.Ended.State == "" && slices.ContainsFunc(s.Nodes, goesOn)
+}
+
+func (n *Node) isNeighborOf(o *Node) bool {
+	host := n.Streams[0].Log().Host
+	return n != o && host != "" && host == o.Streams[0].Log().Host
 }
 
 // namesOtherProgram reports whether all units in a supervisor's lines are the packaged ones of another kind than p's.

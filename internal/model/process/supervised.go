@@ -151,9 +151,6 @@ func (l *Lifetime) endBetweenTurns(matches []*event.Match) {
 	}
 }
 
-// HasStayedUp reports whether other logs show that the process has run for ten minutes since its supervisor started it.
-func (l *Lifetime) HasStayedUp() bool { return !l.isAssumedUp && l.silentRun >= event.Related }
-
 // endWithStop ends a process that logged no exit with its supervisor's line about a stop.
 func (l *Lifetime) endWithStop(m *event.Match) {
 	if l.Exit == "" {

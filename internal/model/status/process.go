@@ -74,7 +74,8 @@ func GoodStarts(hist *history.History, node string) (times []time.Time) {
 	}
 
 	for i, l := range n.Lifetimes {
-		endsLoop := l.HasStayedUp() && n.Lifetimes[i-1].Loop != nil // a process that logs only warnings shows no work
+		// A process that logs only warnings shows no work.
+		endsLoop := l.Launch != nil && n.Lifetimes[i-1].Loop != nil && hist.HasStayedUp(n, l)
 		if endsLoop || l.StartLine() != nil && ranWell(hist, n, l) {
 			times = append(times, l.From)
 		}
