@@ -254,6 +254,7 @@ func unitLines(entries string) (text string) {
 		"starts": "Started ziti-edge-tunnel.service - Ziti Edge Tunnel.",
 		"stops":  "Stopping ziti-edge-tunnel.service - Ziti Edge Tunnel...",
 		"again":  "ziti-edge-tunnel.service: Scheduled restart job, restart counter is at 4.",
+		"limit":  "ziti-edge-tunnel.service: Start request repeated too quickly.",
 		"halts":  "Stopped ziti-edge-tunnel.service - Ziti Edge Tunnel.",
 		"exits":  "ziti-edge-tunnel.service: Main process exited, code=exited, status=1/FAILURE",
 		"127":    "ziti-edge-tunnel.service: Main process exited, code=exited, status=127/n/a",
@@ -273,12 +274,13 @@ func TestPlatformOutput_ProcessesThatOnlySystemdLogs(t *testing.T) {
 	t.Parallel()
 	const loop = "10:00 exits, 10:03 starts exits, 10:06 starts exits, 10:09 starts exits"
 	for name, c := range map[string]struct{ entries, state, answer string }{
-		"restarted after an exit":  {"10:00 exits, 10:03 starts", "running.*started at 09:10:03", "^●"},
-		"restarted after a stop":   {"10:00 stops exits, 20:00 starts", "running.*started at 09:20:00", "^●"},
-		"a loop":                   {loop, "crash loop.*crashed 4 times", "^✘.*restart loop"},
-		"a loop that is over":      {loop + ", 10:12 starts", "running", "^●.*was in a restart loop"},
-		"a loop that is stopped":   {loop + ", 10:10 halts", "stopped on request", "^✘.*shut down at 09:10:10 and has not"},
-		"a loop between two turns": {loop + ", 10:12 again halts", "crash loop", "^✘.*restart loop"},
+		"restarted after an exit":      {"10:00 exits, 10:03 starts", "running.*started at 09:10:03", "^●"},
+		"restarted after a stop":       {"10:00 stops exits, 20:00 starts", "running.*started at 09:20:00", "^●"},
+		"a loop":                       {loop, "crash loop.*crashed 4 times", "^✘.*restart loop"},
+		"a loop that is over":          {loop + ", 10:12 starts", "running", "^●.*was in a restart loop"},
+		"a loop that is stopped":       {loop + ", 10:10 halts", "stopped on request", "^✘.*shut down at 09:10:10 and has not"},
+		"a loop between two turns":     {loop + ", 10:12 again halts", "crash loop", "^✘.*restart loop"},
+		"a loop that systemd gives up": {loop + ", 10:12 again halts limit", "crashed 4 times", "^✘.*was in a restart loop \\("},
 		"a status without a rule": {
 			"10:00 127 fails, 10:03 starts 127 fails, 10:06 starts 127 fails", "crashed 3 times", "^✘.*status=127"},
 		"a stop that needs a kill": {"10:00 stops, 11:30 killed", "stopped on request", "^✘"},

@@ -18,6 +18,7 @@ type Supervision struct {
 	StopRequest     *event.Match // the last request to stop it, or nil
 	ExitReport      *event.Match // the last report of its exit, or nil
 	StoppedSilently bool         // only the supervisor logged its shutdown
+	IsGivenUp       bool         // the supervisor has refused to start another process
 
 	launches     int  // how many starts the lifetime stands for
 	isRestarting bool // the supervisor has scheduled the next start
@@ -103,6 +104,8 @@ func (l *Lifetime) noteSupervision(m *event.Match) {
 		l.ExitReport = m
 	case m.Capture(capture.RestartScheduled) != "":
 		l.isRestarting = true
+	case m.Capture(capture.StartLimit) != "":
+		l.IsGivenUp = true
 	case m.Effect == effect.ServiceStarted:
 		l.launches += m.Count
 	case m.Level != event.LevelUnknown && l.StopRequest != nil:
