@@ -217,7 +217,8 @@ func TestPlatformOutput_LoopOfSilentUnit(t *testing.T) {
 	for name, c := range map[string]struct{ journal, want string }{
 		"it ends with a start":         {routerLines(0, 15) + turns(5, 3), `^✘ [^·]*gw \(ziti-edge-tunnel\)`},
 		"the last process stays up":    {routerLines(0, 30) + turns(5, 3), `^● [^·]*gw \(ziti-edge-tunnel\)`},
-		"no other log dates the input": {turns(5, 3), "^●"},
+		"no other log dates the input": {turns(5, 3), "^●.*up to the start with which its log ends"},
+		"kills need no other log":      {strings.ReplaceAll(turns(5, 3), "exited, status=1/FAILURE", "killed, status=9/KILL"), "^✘"},
 		"two exits are no loop":        {routerLines(0, 12) + turns(2, 3), "^●"},
 		"older systemd names it by its description": {
 			routerLines(0, 30) + strings.ReplaceAll(turns(5, 3), "ziti-edge-tunnel.service - ", ""), `^● [^·]*gw \(ziti-edge-tunnel\)`},
@@ -338,8 +339,8 @@ func TestPlatformOutput_SilentUnitAndOtherLogs(t *testing.T) {
 
 	for name, c := range map[string]struct{ journal, want, not string }{
 		"it stays up after a loop": {routerLines(0, 9) + unitLines("10:00 starts fails") + library + unitLines(loop) + routerLines(11, 59), "^●", ""},
-		"it is killed now and then": {
-			routerLines(0, 9) + unitLines("10:00 killed, 10:03 starts, 25:00 killed, 25:03 starts, 40:00 killed, 40:03 starts"),
+		"it exits now and then": {
+			routerLines(0, 9) + unitLines("10:00 exits, 10:03 starts, 25:00 exits, 25:03 starts, 40:00 exits, 40:03 starts"),
 			"exited abnormally at least 3 times", ""},
 		"a job fails after the last record": {routerStarted + routerLines(0, 9) + fmt.Sprintf(backup, "ziti-backup"), "", "exited abnormally"},
 	} {
@@ -348,6 +349,16 @@ func TestPlatformOutput_SilentUnitAndOtherLogs(t *testing.T) {
 			zlogtest.CheckText(t, zlogtest.Unwrap(out), c.want, c.not)
 		})
 	}
+}
+
+func TestPlatformOutput_UnitStartsBeforeFirstRecordOfFile(t *testing.T) {
+	t.Parallel()
+	logs := t.TempDir()
+	writeBeside(t, logs, "syslog.1", routerLines(0, 9)+unitLines("10:00 stops exits fails halts"))
+	writeBeside(t, logs, "syslog", unitLines("10:40 starts")+routerLines(11, 59))
+
+	_, out, _ := zlogtest.Run(t, "", "state", logs)
+	zlogtest.CheckText(t, zlogtest.Unwrap(out), "started at 09:10:40", "stopped")
 }
 
 func TestPlatformOutput_RequestedExitInExcerpt(t *testing.T) {

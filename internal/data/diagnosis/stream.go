@@ -173,3 +173,7 @@ const (
 func WrapperNamesHost(wrapper string) bool {
 	return strings.HasPrefix(wrapper, "journald") || strings.HasPrefix(wrapper, "syslog")
 }
+
+// AsUnitName spells the description of a systemd unit, such as "Ziti Edge Tunnel", like its name. Some lines of an
+// older systemd have only the description.
+func AsUnitName(text string) string { return strings.ToLower(strings.ReplaceAll(text, " ", "-")) }

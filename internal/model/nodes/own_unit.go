@@ -2,7 +2,6 @@ package nodes
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"zlog/internal/base/generic"
@@ -46,30 +45,14 @@ func (n *Node) withoutOtherUnits() []*event.Match {
 	})
 }
 
-// startsInOtherLog reports whether systemd starts the unit that it had stopped in the log of another program on the
-// host of n. The first lines of a file go to its first program.
-func (s *Set) startsInOtherLog(n *Node) bool {
-	last := n.LastLifetime()
-	if last == nil || !last.StoppedSilently {
-		return false
-	}
-
-	isStart := func(m *event.Match) bool { return m.Effect == effect.ServiceStarted && unitOf(m) == unitOf(last.End) }
-	return slices.ContainsFunc(s.Nodes, func(o *Node) bool {
-		return o.isNeighborOf(n) && slices.ContainsFunc(o.MatchesBetween(last.End.At, Never), isStart)
-	})
-}
-
 // HasStayedUp reports whether a process of n has no exit, although another log of its host goes on for ten minutes
 // after its start. The log of another host may have been collected later.
 func (s *Set) HasStayedUp(n *Node, l *process.Lifetime) bool {
-	goesOn := func(o *Node) bool { return o.isNeighborOf(n) && o.Last.Sub(l.From) >= event.Related }
-	return l == n.LastLifetime() && l.Ended.State == "" && slices.ContainsFunc(s.Nodes, goesOn)
-}
-
-func (n *Node) isNeighborOf(o *Node) bool {
 	host := n.Streams[0].Log().Host
-	return n != o && host != "" && host == o.Streams[0].Log().Host
+	goesOn := func(o *Node) bool {
+		return o != n && o.Streams[0].Log().Host == host && o.Last.Sub(l.From) >= event.Related
+	}
+	return host != "" && l == n.LastLifetime() && l.Ended.State == "" && slices.ContainsFunc(s.Nodes, goesOn)
 }
 
 // namesOtherProgram reports whether all units in a supervisor's lines are the packaged ones of another kind than p's.
@@ -104,8 +87,5 @@ func (n *Node) unitsOfStartups(kind diagnosis.Kind) (units map[string]bool, last
 	return units, last
 }
 
-// unitOf returns the unit that a line of systemd is about, or "". Some lines of an older systemd have only its
-// description, such as "Ziti Edge Tunnel".
-func unitOf(m *event.Match) string {
-	return strings.ToLower(strings.ReplaceAll(m.Capture(capture.Unit), " ", "-"))
-}
+// unitOf returns the unit that a line of systemd is about, or "".
+func unitOf(m *event.Match) string { return diagnosis.AsUnitName(m.Capture(capture.Unit)) }

@@ -1,6 +1,7 @@
 package process
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -33,7 +34,7 @@ type Supervision struct {
 // already be dated. end is that of all logs, and lastActive that of the logs that go on while all is well.
 //
 // A supervisor's log ends with the last start however long ago that was. The process is therefore assumed to have
-// stayed up, unless an active log goes on from the first exit until about that start.
+// stayed up, unless something suggests that the start is one more turn.
 func TimeLastLaunch(all []*Lifetime, end, lastActive time.Time) {
 	i := len(all) - 1
 	if i < 0 || all[i].Launch == nil || all[i].Ended.State != "" {
@@ -41,16 +42,24 @@ func TimeLastLaunch(all []*Lifetime, end, lastActive time.Time) {
 	}
 
 	last, previous := all[i], all[i-1]
-	// The longer its runs, the likelier a loop is to be collected during one.
-	run := previous.runTime()
-	slack := max(run, min(10*run, event.Related), event.Nearby)
-	if exit := previous.ExitReport; exit != nil && exit.Capture(capture.NotExecuted) != "" {
-		slack = 0 // that failure would have come with the start
-	}
-
 	last.silentRun = end.Sub(last.From)
-	isManual := last.From.Sub(previous.Ended.At) > event.Nearby // systemd restarts a unit within seconds
-	last.isAssumedUp = isManual || !lastActive.After(all[0].Ended.At) || last.From.Sub(lastActive) > slack
+	exit := cmp.Or(previous.ExitReport, &event.Match{})
+	unlogged := last.From.Sub(lastActive)
+	switch run := previous.runTime(); {
+	// It exits at 09:00 and starts at 09:10. systemd restarts a unit within seconds, so an operator did.
+	case last.From.Sub(previous.Ended.At) > event.Nearby:
+		last.isAssumedUp = true
+	// It is killed at 09:00 and 09:01, and starts again. What killed it is likely to do so again.
+	case exit.Capture(capture.Sigkill) != "":
+	// systemd cannot run the program. That failure comes with the start, so the log would have it.
+	case exit.Capture(capture.NotExecuted) != "":
+		last.isAssumedUp = unlogged > 0
+	// It exits every 30 seconds, and a router logs until just before its last start. The longer its runs, the likelier
+	// a loop is to be collected during one.
+	default:
+		slack := max(run, min(10*run, event.Related), event.Nearby)
+		last.isAssumedUp = !lastActive.After(all[0].Ended.At) || unlogged > slack
+	}
 }
 
 // withSilentTurns prepares the matches that follow the last startup or crash that a process logged itself, and

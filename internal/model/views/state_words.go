@@ -37,6 +37,9 @@ func describePeriod(st *diagnosis.NodeState, p process.Period, n *nodes.Node, at
 	case p.State == diagnosis.MemberRunning:
 		line = cmp.Or(p.Role.Line, line)
 		describeRunning(st, p, at)
+		if loop := loopBefore(p, n); loop != nil && loop.EndIsAssumed {
+			st.Why += "; " + describeLoop(loop, at)
+		}
 	case p.State == diagnosis.MemberStopped:
 		st.Role = "stopped"
 		st.Why = describeExit(p.Process)
@@ -58,6 +61,14 @@ func describePeriod(st *diagnosis.NodeState, p process.Period, n *nodes.Node, at
 	if line != nil {
 		st.Source, st.Line = line.Source, line.Line
 	}
+}
+
+// loopBefore returns the crash loop of the process before that of p, or nil.
+func loopBefore(p process.Period, n *nodes.Node) *process.CrashLoop {
+	if p.Process == nil {
+		return nil
+	}
+	return n.Periods.At(p.Process.From.Add(-1)).Loop()
 }
 
 // describeRunning sets the role of a node that runs, or that ran when it was last seen.
