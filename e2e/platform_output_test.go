@@ -217,8 +217,7 @@ func TestPlatformOutput_LoopOfSilentUnit(t *testing.T) {
 	for name, c := range map[string]struct{ journal, want string }{
 		"it ends with a start":         {routerLines(0, 15) + turns(5, 3), `^✘ [^·]*gw \(ziti-edge-tunnel\)`},
 		"the last process stays up":    {routerLines(0, 30) + turns(5, 3), `^● [^·]*gw \(ziti-edge-tunnel\)`},
-		"no other log dates the input": {turns(5, 3), "^●.*up to the start with which its log ends"},
-		"kills need no other log":      {strings.ReplaceAll(turns(5, 3), "exited, status=1/FAILURE", "killed, status=9/KILL"), "^✘"},
+		"no other log dates the input": {turns(5, 3), "^●.*Its log ends with the next start"},
 		"two exits are no loop":        {routerLines(0, 12) + turns(2, 3), "^●"},
 		"older systemd names it by its description": {
 			routerLines(0, 30) + strings.ReplaceAll(turns(5, 3), "ziti-edge-tunnel.service - ", ""), `^● [^·]*gw \(ziti-edge-tunnel\)`},
@@ -279,7 +278,7 @@ func TestPlatformOutput_ProcessesThatOnlySystemdLogs(t *testing.T) {
 		"restarted after a stop":       {"10:00 stops exits, 20:00 starts", "running.*started at 09:20:00", "^●"},
 		"a loop":                       {loop, "crash loop.*crashed 4 times", "^✘.*restart loop"},
 		"a loop that is over":          {loop + ", 10:12 starts", "running", "^●.*was in a restart loop"},
-		"a loop that is stopped":       {loop + ", 10:10 halts", "stopped on request", "^✘.*shut down at 09:10:10 and has not"},
+		"a loop that is stopped":       {loop + ", 10:10 halts", "stopped on request", "^✘.*last at 09:10:09.*shut down at 09:10:10 and has not"},
 		"a loop between two turns":     {loop + ", 10:12 again halts", "crash loop", "^✘.*restart loop"},
 		"a loop that systemd gives up": {loop + ", 10:12 again halts limit", "crashed 4 times", "^✘.*was in a restart loop \\("},
 		"a status without a rule": {
@@ -320,7 +319,9 @@ func TestPlatformOutput_OtherUnitEndsNoProcess(t *testing.T) {
 		"the console":          {routerLines(0, 9) + fmt.Sprintf(stop, "ziti-console"), "running"},
 		"the router logs on":   {routerLines(0, 9) + fmt.Sprintf(stop, "ziti-backup") + routerLines(11, 30), "running"},
 		"a job named after it": {routerLines(0, 9) + fmt.Sprintf(stop, "ziti-router-exporter"), "running"},
-		"its own unit":         {routerLines(0, 9) + fmt.Sprintf(stop, "ziti-router"), "stopped"},
+		"a job fails with its own status": {routerLines(0, 9) + "2026-11-22T09:10:00+0000 gw systemd[1]: " +
+			"ziti-backup.service: Main process exited, code=exited, status=23/n/a\n", "running"},
+		"its own unit": {routerLines(0, 9) + fmt.Sprintf(stop, "ziti-router"), "stopped"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, out, _ := zlogtest.Run(t, c.journal, "state")

@@ -27,21 +27,25 @@ func (n *Node) withoutOtherUnits() []*event.Match {
 		return n.Matches
 	}
 
-	launchers, lastStartup := n.unitsOfStartups(kind)
+	launchers, lastStartup := n.unitsOfStartups()
 	lastRecord := n.lastRecord()
-	isPackaged := slices.ContainsFunc(n.Matches, func(m *event.Match) bool { return packagedUnits[unitOf(m)] == kind })
+	isOwnKnown := len(launchers) > 0 ||
+		slices.ContainsFunc(n.Matches, func(m *event.Match) bool { return packagedUnits[unitOf(m)] == kind })
 	return generic.Filter(n.Matches, func(m *event.Match) bool {
 		unit := unitOf(m)
 		of, isKnown := packagedUnits[unit]
 		switch {
-		case unit == "", isKnown:
-			return !isKnown || of == kind
+		case unit == "":
+			return true
+		case isKnown:
+			return of == kind
 		case m.LoggedAt.After(lastStartup) && lastRecord.Sub(m.LastLoggedAt) > event.Simultaneous:
 			return false // the process logs on
 		case launchers[unit]:
 			return true
 		}
-		return m.Effect != "" && !isPackaged // the unit may be any, so its stop shows nothing
+		// The unit may be any. A stop, or a status with which OpenZiti's programs do not exit, is likelier a job's.
+		return !isOwnKnown && m.Effect != "" && m.Capture(capture.OtherStatus) == ""
 	})
 }
 
@@ -65,11 +69,10 @@ func namesOtherProgram(lines []*event.Match, p *Node) bool {
 	})
 }
 
-// unitsOfStartups returns the units that systemd started just before a startup of n, unless it then also started the
-// packaged unit. It also returns when the last startup was logged.
-func (n *Node) unitsOfStartups(kind diagnosis.Kind) (units map[string]bool, last time.Time) {
+// unitsOfStartups returns each unit that systemd started just before a startup of n, unless it then started another
+// too, as it does at a boot. It also returns when the last startup was logged.
+func (n *Node) unitsOfStartups() (units map[string]bool, last time.Time) {
 	units = map[string]bool{}
-	isPackaged := func(m *event.Match) bool { return packagedUnits[unitOf(m)] == kind }
 	isStart := func(m *event.Match) bool { return m.Effect == effect.ServiceStarted }
 	for _, m := range n.Matches {
 		if !effect.IsStartup(m.Effect) {
@@ -78,10 +81,8 @@ func (n *Node) unitsOfStartups(kind diagnosis.Kind) (units map[string]bool, last
 
 		last = event.Later(last, m.LastLoggedAt)
 		starts := generic.Filter(n.MatchesBetween(m.At.Add(-process.MaxStorageOpenDelay), m.At), isStart)
-		if !slices.ContainsFunc(starts, isPackaged) {
-			for _, start := range starts {
-				units[unitOf(start)] = true
-			}
+		if names := slices.Compact(generic.Map(starts, unitOf)); len(names) == 1 {
+			units[names[0]] = true
 		}
 	}
 	return units, last

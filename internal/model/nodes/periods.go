@@ -34,6 +34,13 @@ func (s *Set) FindPeriods() {
 		for i := range n.Lifetimes {
 			n.addPeriodsOf(i)
 		}
+		if last := n.LastLifetime(); last != nil && last.FinalStop != nil {
+			at := last.FinalStop.At
+			n.Periods = n.Periods.Append(process.Period{
+				From: at, State: diagnosis.MemberStopped, Basis: process.Logged, Since: at,
+				AwaySince: n.Periods.Last().AwaySince, Line: last.FinalStop, Process: last,
+			})
+		}
 	}
 }
 
@@ -47,6 +54,10 @@ func (n *Node) logsEveryStartup() bool {
 // addPeriodsOf adds the period in which the node's i-th process ran, and the one that follows it.
 func (n *Node) addPeriodsOf(i int) {
 	l := n.Lifetimes[i]
+	if l.Launch != nil && l.Ended.State == "" && n.HasController {
+		return // it would have logged its startup
+	}
+
 	before := n.Periods.Last()
 	end := l.Ended
 	down := process.Period{

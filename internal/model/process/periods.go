@@ -65,9 +65,14 @@ const (
 // IsProven reports whether some log shows that the node was running throughout the period.
 func (p Period) IsProven() bool { return p.State == diagnosis.MemberRunning && p.LastSeen.IsZero() }
 
+// IsFinalStop reports whether the period begins with the FinalStop of its process.
+func (p Period) IsFinalStop() bool {
+	return p.Process != nil && p.Line != nil && p.Line == p.Process.FinalStop
+}
+
 // Loop returns the crash loop that the node's latest process is part of, or nil.
 func (p Period) Loop() *CrashLoop {
-	if p.Process == nil {
+	if p.Process == nil || p.IsFinalStop() {
 		return nil
 	}
 	return p.Process.Loop

@@ -139,7 +139,7 @@ func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*L
 
 	if run != nil {
 		run.endAtStopRequest()
-		run.endBetweenTurns(matches)
+		run.findFinalStop(matches)
 		run.Exit = cmp.Or(run.Exit, ExitLogEnd)
 	}
 	return all

@@ -15,15 +15,15 @@ const maxStopTime = 2 * time.Minute
 
 // Supervision is what the supervisor of a process, such as systemd, logs about it.
 type Supervision struct {
-	Launch          *event.Match // its start, if the process logged no startup; see Split
+	Launch          *event.Match // its start, if it logged no startup and is not the first; see Split
 	StopRequest     *event.Match // the last request to stop it, or nil
 	ExitReport      *event.Match // the last report of its exit, or nil
 	StoppedSilently bool         // only the supervisor logged its shutdown
+	FinalStop       *event.Match // the stop of its unit after it had exited, with which the log ends; or nil
 	IsGivenUp       bool         // the supervisor has refused to start another process
 
-	launches     int  // how many starts the lifetime stands for
-	isRestarting bool // the supervisor has scheduled the next start
-	loggedOn     bool // the process kept logging after StopRequest
+	launches int  // how many starts the lifetime stands for
+	loggedOn bool // the process kept logging after StopRequest
 
 	// These are set by TimeLastLaunch.
 	silentRun   time.Duration // how long it has run since Launch, if other logs show that
@@ -49,8 +49,6 @@ func TimeLastLaunch(all []*Lifetime, end, lastActive time.Time) {
 	// It exits at 09:00 and starts at 09:10. systemd restarts a unit within seconds, so an operator did.
 	case last.From.Sub(previous.Ended.At) > event.Nearby:
 		last.isAssumedUp = true
-	// It is killed at 09:00 and 09:01, and starts again. What killed it is likely to do so again.
-	case exit.Capture(capture.Sigkill) != "":
 	// systemd cannot run the program. That failure comes with the start, so the log would have it.
 	case exit.Capture(capture.NotExecuted) != "":
 		last.isAssumedUp = unlogged > 0
@@ -111,8 +109,6 @@ func (l *Lifetime) noteSupervision(m *event.Match) {
 		l.loggedOn = false
 	case m.Effect == effect.ServiceExited:
 		l.ExitReport = m
-	case m.Capture(capture.RestartScheduled) != "":
-		l.isRestarting = true
 	case m.Capture(capture.StartLimit) != "":
 		l.IsGivenUp = true
 	case m.Effect == effect.ServiceStarted:
@@ -140,7 +136,7 @@ func (l *Lifetime) isReplacedAt(m *event.Match) bool {
 // endAtStopRequest takes the request to stop for the shutdown of a process that logged no exit, unless the process had
 // already exited, outlived the request or did not react to it.
 func (l *Lifetime) endAtStopRequest() {
-	if l.StopRequest == nil || l.loggedOn {
+	if l.Exit != "" || l.StopRequest == nil || l.loggedOn {
 		return
 	}
 	if exit := l.ExitReport; exit != nil {
@@ -149,26 +145,33 @@ func (l *Lifetime) endAtStopRequest() {
 			return
 		}
 	}
-	l.endWithStop(l.StopRequest)
+
+	l.Exit = ExitClean
+	l.End = l.StopRequest
+	l.Shutdown = l.StopRequest
+	l.StoppedSilently = true
 }
 
-// endBetweenTurns ends the last process of a loop if the log ends with a stop of its unit. That stop has no request,
-// because no process runs.
-func (l *Lifetime) endBetweenTurns(matches []*event.Match) {
-	if l.Launch == nil || l.isRestarting {
+// findFinalStop sets the FinalStop of the last process. Such a stop has no request, because no process runs. systemd
+// also stops a unit before it restarts it, but logs that it will.
+func (l *Lifetime) findFinalStop(matches []*event.Match) {
+	if l.Launch == nil || l.ExitReport == nil || l.StoppedSilently {
 		return
 	}
-	if last := matches[len(matches)-1]; last.Capture(capture.UnitStopped) != "" {
-		l.endWithStop(last)
-	}
-}
 
-// endWithStop ends a process that logged no exit with its supervisor's line about a stop.
-func (l *Lifetime) endWithStop(m *event.Match) {
-	if l.Exit == "" {
-		l.Exit = ExitClean
-		l.End = m
-		l.Shutdown = m
-		l.StoppedSilently = true
+	var stop *event.Match
+	var scheduled, end time.Time
+	for _, m := range matches {
+		end = event.Later(end, m.LastAt)
+		if m.Capture(capture.RestartScheduled) != "" {
+			scheduled = m.LastAt
+		} else if m.Capture(capture.UnitStopped) != "" {
+			stop = m
+		}
+	}
+
+	endsLog := stop != nil && stop.LastAt.Equal(end)
+	if endsLog && end.After(scheduled) && !scheduled.After(l.ExitReport.LastAt) {
+		l.FinalStop = lastRepeat(stop)
 	}
 }

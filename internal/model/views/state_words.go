@@ -43,6 +43,9 @@ func describePeriod(st *diagnosis.NodeState, p process.Period, n *nodes.Node, at
 	case p.State == diagnosis.MemberStopped:
 		st.Role = "stopped"
 		st.Why = describeExit(p.Process)
+		if p.IsFinalStop() {
+			st.Why = stoppedOnRequest
+		}
 	case p.State.IsDown():
 		st.Role = "gone"
 		st.Why = describeDown(p, n, at)
@@ -173,6 +176,8 @@ func describeUnknown(p process.Period, n *nodes.Node, at time.Time) string {
 	return "its log does not show this time"
 }
 
+const stoppedOnRequest = "stopped on request"
+
 // exitDescriptions describes how a process exited.
 var exitDescriptions = map[process.ExitKind]string{
 	process.ExitClean:    "stopped cleanly",
@@ -189,7 +194,7 @@ func describeExit(l *process.Lifetime) string {
 	case l.IsFailedStart():
 		return "failed to start"
 	case l.StoppedSilently:
-		return "stopped on request"
+		return stoppedOnRequest
 	case l.Exit == process.ExitInGap || l.End != nil && l.Ended.Line == l.End:
 		return exitDescriptions[l.Exit]
 	case l.Ended.State == "" && l.Exit == process.ExitLogEnd:

@@ -88,7 +88,7 @@ var captures = map[Effect][]Capture{
 	Replicating:        AnyValue("suffrage"),
 	RouterDeleted:      AnyValue("routerId"),
 	RouterStarting:     AnyValue("release router-id version"),
-	ServiceExited:      AnyValue("not-executed sigkill systemd-unit"),
+	ServiceExited:      AnyValue("not-executed other-status systemd-unit"),
 	ServiceStarted:     AnyValue("systemd-unit"),
 	SnapshotApplied:    AnyValue("index"),
 	Started:            AnyValue("id version"),
