@@ -362,6 +362,18 @@ func TestPlatformOutput_UnitStartsBeforeFirstRecordOfFile(t *testing.T) {
 	zlogtest.CheckText(t, zlogtest.Unwrap(out), "started at 09:10:40", "stopped")
 }
 
+func TestPlatformOutput_RestartInSecondOfKill(t *testing.T) {
+	t.Parallel()
+	const banner = "2026-11-22T09:%s+0000 gw ziti-edge-tunnel[%[2]d]: (%[2]d)[        0.000]    INFO ziti-sdk:utils.c:169 " +
+		"ziti_log_init() Ziti C SDK version 1.18.7 @abc(HEAD) starting at (2026-11-22T09:%[1]s.000)\n" +
+		"2026-11-22T09:%[1]s+0000 gw ziti-edge-tunnel[%[2]d]: (%[2]d)[        0.020]    INFO " +
+		"ziti-edge-tunnel:ziti-edge-tunnel.c:1655 configure_ipc() using default paths for IPC\n"
+	journal := fmt.Sprintf(banner, "00:00", 7) + unitLines("10:00 stops, 11:30 killed starts") + fmt.Sprintf(banner, "11:30", 8)
+
+	_, out, _ := zlogtest.Run(t, journal, "state")
+	zlogtest.CheckText(t, out, "running", "down")
+}
+
 func TestPlatformOutput_RequestedExitInExcerpt(t *testing.T) {
 	t.Parallel()
 	const routerStops = `2026-11-22T09:10:00+0000 gw ziti[812]: {"file":"github.com/openziti/ziti/router/router.go:386",` +

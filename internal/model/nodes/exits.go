@@ -55,11 +55,12 @@ func (s *Set) endOf(n *Node, l *process.Lifetime, next time.Time, writes []time.
 
 	after := between(n.ownMatches, last, next)
 	// Its last line is at 08:00, and systemd logs "Main process exited" at 09:00.
-	var exit *event.Match
-	if l.Launch != nil { // the exit before its start may have the same timestamp
-		exit = l.ExitReport
-	} else if i := slices.IndexFunc(after, reportsExit); i >= 0 {
-		exit = after[i]
+	exit := l.ExitReport // by its time alone, it could be that of the process before
+	if exit != nil && l.Launch == nil {
+		exit = nil
+		if i := slices.IndexFunc(after, reportsExit); i >= 0 {
+			exit = after[i]
+		}
 	}
 	if exit != nil {
 		return process.Ending{At: exit.At, State: diagnosis.MemberCrashed, Basis: process.Logged, Line: exit}
