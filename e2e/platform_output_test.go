@@ -244,7 +244,7 @@ func TestPlatformOutput_RequestedExitIsAStop(t *testing.T) {
 		_, out, _ := zlogtest.Run(t, journal, "state")
 		zlogtest.CheckText(t, out, `\(ziti-edge-tunnel\) +- +`+want, "")
 		_, out, _ = zlogtest.Run(t, journal, "diagnose", "--verbose")
-		zlogtest.CheckText(t, zlogtest.Unwrap(out), "status 1", "before the latest log")
+		zlogtest.CheckText(t, zlogtest.Unwrap(out), "status 1|shut down at 09:10:00", "before the latest log")
 	}
 }
 
@@ -275,7 +275,7 @@ func TestPlatformOutput_ProcessesThatOnlySystemdLogs(t *testing.T) {
 	const loop = "10:00 exits, 10:03 starts exits, 10:06 starts exits, 10:09 starts exits"
 	for name, c := range map[string]struct{ entries, state, answer string }{
 		"restarted after an exit":      {"10:00 exits, 10:03 starts", "running.*started at 09:10:03", "^●"},
-		"restarted after a stop":       {"10:00 stops exits, 20:00 starts", "running.*started at 09:20:00", "^●"},
+		"restarted after a stop":       {"10:00 stops exits, 20:00 starts", "running.*started at 09:20:00", "^✔.*shut down on request"},
 		"a loop":                       {loop, "crash loop.*crashed 4 times", "^✘.*restart loop"},
 		"a loop that is over":          {loop + ", 10:12 starts", "running", "^●.*was in a restart loop"},
 		"a loop that is stopped":       {loop + ", 10:10 halts", "stopped on request", "^✘.*last at 09:10:09.*shut down at 09:10:10 and has not"},
@@ -372,6 +372,21 @@ func TestPlatformOutput_RestartInSecondOfKill(t *testing.T) {
 
 	_, out, _ := zlogtest.Run(t, journal, "state")
 	zlogtest.CheckText(t, out, "running", "down")
+}
+
+func TestPlatformOutput_TunnelerWithOnlyLinesOfSDK(t *testing.T) {
+	t.Parallel()
+	var refused string
+	for minute := range 10 {
+		refused += fmt.Sprintf("2026-11-22T09:0%d:00+0000 gw ziti-edge-tunnel[7]: (7)[ %8d.800]    WARN "+
+			"ziti-sdk:ziti_ctrl.c:179 ctrl_resp_cb() ctrl[https://ctrl.example:1280] request[/current-identity] failed: "+
+			"-111(connection refused)\n", minute, 600+60*minute)
+	}
+
+	_, out, _ := zlogtest.Run(t, refused+unitLines("10:00 killed"), "state")
+	zlogtest.CheckText(t, out, "down", "running")
+	_, out, _ = zlogtest.Run(t, refused+unitLines("10:00 stops exits fails halts starts"), "diagnose")
+	zlogtest.CheckText(t, out, "^✘ Client cannot reach", "")
 }
 
 func TestPlatformOutput_RequestedExitInExcerpt(t *testing.T) {

@@ -21,7 +21,7 @@ var packagedUnits = map[string]diagnosis.Kind{
 // withoutOtherUnits returns the matches of n, apart from systemd's starts, stops and exits of other units. A host's
 // first program gets the lines about every unit that has no log of its own, such as the console or a backup job.
 func (n *Node) withoutOtherUnits() []*event.Match {
-	kind := n.Kind()
+	kind := n.unitKind()
 	namesUnit := func(m *event.Match) bool { return m.Capture(capture.Unit) != "" }
 	if kind == diagnosis.UnknownKind || !slices.ContainsFunc(n.Matches, namesUnit) {
 		return n.Matches
@@ -49,6 +49,24 @@ func (n *Node) withoutOtherUnits() []*event.Match {
 	})
 }
 
+// unitKind returns the kind of the program that n runs. The lines of a quiet program may all be those of an SDK, so its
+// executable then decides.
+func (n *Node) unitKind() diagnosis.Kind {
+	kind := n.Kind()
+	for _, p := range n.Pieces() {
+		if of, isKnown := packagedUnits[p.Process]; isKnown && kind == diagnosis.Client {
+			return of
+		}
+	}
+	return kind
+}
+
+// IsAboutOtherUnit reports whether m is a supervisor's line about a unit that is not that of n.
+func (n *Node) IsAboutOtherUnit(m *event.Match) bool {
+	unit := unitOf(m)
+	return unit != "" && !slices.ContainsFunc(n.ownMatches, func(own *event.Match) bool { return unitOf(own) == unit })
+}
+
 // HasStayedUp reports whether a process of n has no exit, although another log of its host goes on for ten minutes
 // after its start. The log of another host may have been collected later.
 func (s *Set) HasStayedUp(n *Node, l *process.Lifetime) bool {
@@ -62,8 +80,9 @@ func (s *Set) HasStayedUp(n *Node, l *process.Lifetime) bool {
 // namesOtherProgram reports whether all units in a supervisor's lines are the packaged ones of another kind than p's.
 func namesOtherProgram(lines []*event.Match, p *Node) bool {
 	named := generic.Filter(lines, func(m *event.Match) bool { return unitOf(m) != "" })
-	kind := p.Kind()
-	return len(named) > 0 && kind != diagnosis.UnknownKind && generic.Every(named, func(m *event.Match) bool {
+	kind := p.unitKind()
+	isCertain := kind != diagnosis.UnknownKind && kind != diagnosis.Client
+	return len(named) > 0 && isCertain && generic.Every(named, func(m *event.Match) bool {
 		of, isKnown := packagedUnits[unitOf(m)]
 		return isKnown && of != kind
 	})

@@ -17,14 +17,14 @@ import (
 func (s *Set) FindPeriods() {
 	var lastActive time.Time
 	for _, n := range s.Nodes {
-		if n.HasRecords() && !n.Quiet && n.Kind() != diagnosis.Tunneler {
+		if n.logsWhileWell() {
 			lastActive = event.Later(lastActive, n.lastRecord().Add(-n.Offset))
 		}
 	}
 
 	for _, n := range s.Nodes {
 		s.dateExits(n)
-		if !n.logsEveryStartup() {
+		if !n.logsWhileWell() { // or else its log ends before the last process has logged its startup
 			process.TimeLastLaunch(n.Lifetimes, s.End(), lastActive)
 		}
 		process.FindLoops(n.Lifetimes)
@@ -44,11 +44,9 @@ func (s *Set) FindPeriods() {
 	}
 }
 
-// logsEveryStartup reports whether a log of n that ends with a supervisor's start ends before the process is up. That
-// is not so for a tunneler, whose level is raised only for a while.
-func (n *Node) logsEveryStartup() bool {
-	hasStartup := func(l *process.Lifetime) bool { return l.StartLine() != nil }
-	return n.Kind() != diagnosis.Tunneler && slices.ContainsFunc(n.Lifetimes, hasStartup)
+// logsWhileWell reports whether n logs routine lines. A tunneler does so only while its level is raised.
+func (n *Node) logsWhileWell() bool {
+	return n.HasRecords() && !n.Quiet && n.unitKind() != diagnosis.Tunneler
 }
 
 // addPeriodsOf adds the period in which the node's i-th process ran, and the one that follows it.

@@ -128,7 +128,7 @@ func (c *CrashLoop) endWith(next *Lifetime) {
 		return
 	}
 	c.Until = next.From
-	c.EndIsAssumed = next.isAssumedUp && !hasOutlived && next.From.Sub(c.Last) <= event.Nearby
+	c.EndIsAssumed = next.isAssumedUp && !hasOutlived && !next.isManual
 }
 
 // CrashLoopAt returns the crash loop that the node is in at a time within the period, as reports show it, or nil.

@@ -22,11 +22,13 @@ type Supervision struct {
 	FinalStop       *event.Match // the stop of its unit after it had exited, with which the log ends; or nil
 	IsGivenUp       bool         // the supervisor has refused to start another process
 
-	launches int  // how many starts the lifetime stands for
-	loggedOn bool // the process kept logging after StopRequest
+	launches     int  // how many starts the lifetime stands for
+	isRestarting bool // the supervisor has scheduled the next start
+	loggedOn     bool // the process kept logging after StopRequest
 
 	// These are set by TimeLastLaunch.
 	silentRun   time.Duration // how long it has run since Launch, if other logs show that
+	isManual    bool          // an operator started it, well after the last exit
 	isAssumedUp bool          // no other log shows when this one was collected
 }
 
@@ -43,11 +45,11 @@ func TimeLastLaunch(all []*Lifetime, end, lastActive time.Time) {
 
 	last, previous := all[i], all[i-1]
 	last.silentRun = end.Sub(last.From)
+	last.isManual = !previous.isRestarting && last.From.Sub(previous.Ended.At) > event.Nearby
 	exit := cmp.Or(previous.ExitReport, &event.Match{})
 	unlogged := last.From.Sub(lastActive)
 	switch run := previous.runTime(); {
-	// It exits at 09:00 and starts at 09:10. systemd restarts a unit within seconds, so an operator did.
-	case last.From.Sub(previous.Ended.At) > event.Nearby:
+	case last.isManual:
 		last.isAssumedUp = true
 	// systemd cannot run the program. That failure comes with the start, so the log would have it.
 	case exit.Capture(capture.NotExecuted) != "":
@@ -109,8 +111,11 @@ func (l *Lifetime) noteSupervision(m *event.Match) {
 		l.loggedOn = false
 	case m.Effect == effect.ServiceExited:
 		l.ExitReport = m
+	case m.Capture(capture.RestartScheduled) != "":
+		l.isRestarting = true
 	case m.Capture(capture.StartLimit) != "":
 		l.IsGivenUp = true
+		l.isRestarting = false
 	case m.Effect == effect.ServiceStarted:
 		l.launches += m.Count
 	case m.Level != event.LevelUnknown && l.StopRequest != nil:

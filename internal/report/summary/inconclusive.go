@@ -74,7 +74,7 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		a.Headline = "Not enough data to rule out a problem"
 	}
 
-	a.Notes = append(a.frequentRestartNotes(r), a.Notes...)
+	a.Notes = slices.Concat(a.silentStopNote(r), a.frequentRestartNotes(r), a.Notes)
 	if a.Finding != nil {
 		a.Unrecognized = slices.DeleteFunc(slices.Clone(r.Unrecognized), func(u diagnosis.Unknown) bool {
 			isCited := func(e diagnosis.Evidence) bool { return e.Source == u.Source && e.Line == u.Line }

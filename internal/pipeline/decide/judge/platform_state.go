@@ -10,13 +10,15 @@ import (
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/streams"
+	"zlog/internal/model/nodes"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
 )
 
 // withPlatformState corrects the successes around the last exit of a container by its present state.
 func (j *judge) withPlatformState(successes []time.Time, exit *event.Match) []time.Time {
 	// Every turn of a loop logs a start. Kubernetes keeps the logs of only two runs, so its own count shows a loop.
-	if exit.Capture(capture.Looping) != "" || exit.Effect == effect.ServiceExited && j.endsInLaunchLoop(exit.Node) {
+	if exit.Capture(capture.Looping) != "" || exit.Effect == effect.ServiceExited && j.mayExitAgain(exit) {
 		return generic.Filter(successes, func(at time.Time) bool { return at.Before(exit.LastAt) })
 	}
 
@@ -31,19 +33,39 @@ func (j *judge) withPlatformState(successes []time.Time, exit *event.Match) []ti
 	return successes
 }
 
-// endsInLaunchLoop reports whether the last start of a node is one more turn of a loop that only its supervisor logs.
-func (j *judge) endsInLaunchLoop(node string) bool {
-	last := j.History.PeriodsOf(node).Last().Process
+// mayExitAgain reports whether the start after an exit is one more turn of a loop that only a supervisor logs. A unit
+// without a node has no lifetimes, so there it is enough that the log ends soon afterward.
+func (j *judge) mayExitAgain(exit *event.Match) bool {
+	n := j.History.Node(exit.Node)
+	if n == nil {
+		return false
+	}
+	if n.IsAboutOtherUnit(exit) {
+		return n.Last.Sub(exit.LastAt) <= event.Nearby
+	}
+	last := n.Periods.Last().Process
 	return last != nil && last.Launch != nil && last.Loop != nil
 }
 
-// excuseOtherPods lowers the findings about past exits of other programs' pods, which are ready again, if the logs show
-// nothing that they could have caused.
-func (j *judge) excuseOtherPods(found []*finding.Judged) {
-	isOfOtherPod := func(m *event.Match) bool { return m.Capture(capture.OtherPod) != "" }
-	concernsZiti := func(c *finding.Judged) bool { return len(c.Lines) == 0 || !generic.Every(c.Lines, isOfOtherPod) }
+// isRequestedExit reports whether m would be harmless at a shutdown, and is about one that only systemd logs.
+func (j *judge) isRequestedExit(m *event.Match) bool {
+	n, sig := j.History.Node(m.Node), j.Rules.Signature(m.Signature)
+	atStop := func(c rules.HarmlessCondition) bool { return c.Stop.Duration > 0 }
+	if n == nil || sig == nil || !slices.ContainsFunc(sig.Harmless, atStop) {
+		return false
+	}
+	// Without any record, the exit is all that the answer could show.
+	return n.ExitsOnRequestAt(m.At) && n.ExitsOnRequestAt(m.LastAt) &&
+		slices.ContainsFunc(j.History.Nodes, (*nodes.Node).HasRecords)
+}
+
+// excuseExits lowers the findings about requested exits, and about past exits of other programs' pods that are ready
+// again, if the logs show nothing that they could have caused.
+func (j *judge) excuseExits(found []*finding.Judged) {
+	isRoutine := func(m *event.Match) bool { return m.Capture(capture.OtherPod) != "" || j.isRequestedExit(m) }
+	isFault := func(c *finding.Judged) bool { return len(c.Lines) == 0 || !generic.Every(c.Lines, isRoutine) }
 	problems := generic.Filter(found, (*finding.Judged).IsProblem)
-	if len(j.Brief)+len(j.Unsettled) > 0 || slices.ContainsFunc(problems, concernsZiti) {
+	if len(j.Brief)+len(j.Unsettled) > 0 || slices.ContainsFunc(problems, isFault) {
 		return
 	}
 
