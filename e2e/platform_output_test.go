@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"zlog/e2e/zlogtest"
 )
@@ -283,7 +284,8 @@ func TestPlatformOutput_ProcessesThatOnlySystemdLogs(t *testing.T) {
 		"a loop that systemd gives up": {loop + ", 10:12 again halts limit", "crashed 4 times", "^✘.*was in a restart loop \\("},
 		"a status without a rule": {
 			"10:00 127 fails, 10:03 starts 127 fails, 10:06 starts 127 fails", "crashed 3 times", "^✘.*status=127"},
-		"a stop that needs a kill": {"10:00 stops, 11:30 killed", "stopped on request", "^✘"},
+		"a stop that needs a kill":     {"10:00 stops, 11:30 killed", "down.*at 09:11:30", "^✘"},
+		"a restart that fails at once": {"10:00 stops exits halts starts exits", "down", "^✘"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			journal := routerLines(0, 9) + unitLines(c.entries) + routerLines(21, 59)
@@ -387,6 +389,26 @@ func TestPlatformOutput_TunnelerWithOnlyLinesOfSDK(t *testing.T) {
 	zlogtest.CheckText(t, out, "down", "running")
 	_, out, _ = zlogtest.Run(t, refused+unitLines("10:00 stops exits fails halts starts"), "diagnose")
 	zlogtest.CheckText(t, out, "^✘ Client cannot reach", "")
+}
+
+func TestPlatformOutput_ErrorAfterSilentStopIsAClue(t *testing.T) {
+	t.Parallel()
+	const line = "2026-11-22T%s+0000 gw ziti-edge-tunnel[%[2]d]: "
+	var journal string
+	for minute := range 70 {
+		journal += fmt.Sprintf(line, clockTime(8*time.Hour+time.Duration(minute)*time.Minute), 7) +
+			uptimeLine(7, minute*60_000, hostedDial("wiki", 30_000+minute))
+	}
+	journal += unitLines("10:00 stops exits fails halts")
+	for turn := range 5 {
+		at := fmt.Sprintf("10:%02d", 1+3*turn)
+		journal += unitLines(at+" starts") + fmt.Sprintf(line, "09:"+at, 8+turn) +
+			uptimeLine(8+turn, 10, "ERROR ziti-edge-tunnel:tun.c:361 tun_open() the gizmo is jammed: Permission denied") +
+			unitLines(at+" exits fails")
+	}
+
+	_, out, _ := zlogtest.Run(t, journal, "diagnose")
+	zlogtest.CheckText(t, zlogtest.Unwrap(out), "gizmo is jammed", "")
 }
 
 func TestPlatformOutput_RequestedExitInExcerpt(t *testing.T) {

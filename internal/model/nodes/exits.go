@@ -55,14 +55,7 @@ func (s *Set) endOf(n *Node, l *process.Lifetime, next time.Time, writes []time.
 
 	after := between(n.ownMatches, last, next)
 	// Its last line is at 08:00, and systemd logs "Main process exited" at 09:00.
-	exit := l.ExitReport // by its time alone, it could be that of the process before
-	if exit != nil && l.Launch == nil {
-		exit = nil
-		if i := slices.IndexFunc(after, reportsExit); i >= 0 {
-			exit = after[i]
-		}
-	}
-	if exit != nil {
+	if exit := reportedExit(l, after); exit != nil {
 		return process.Ending{At: exit.At, State: diagnosis.MemberCrashed, Basis: process.Logged, Line: exit}
 	}
 
@@ -115,6 +108,18 @@ func (n *Node) silentSince(start time.Time) time.Time {
 		}
 	}
 	return time.Time{}
+}
+
+// reportedExit returns the supervisor's line that ends l, or nil. after are the matches from its last sign of life on,
+// which may include the exit of the process before it, in the same second.
+func reportedExit(l *process.Lifetime, after []*event.Match) *event.Match {
+	if l.ExitReport == nil || l.Launch != nil {
+		return l.ExitReport
+	}
+	if i := slices.IndexFunc(after, reportsExit); i >= 0 {
+		return after[i]
+	}
+	return nil
 }
 
 func reportsExit(m *event.Match) bool { return m.Effect == effect.ServiceExited }

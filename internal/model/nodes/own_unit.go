@@ -29,8 +29,6 @@ func (n *Node) withoutOtherUnits() []*event.Match {
 
 	launchers, lastStartup := n.unitsOfStartups()
 	lastRecord := n.lastRecord()
-	isOwnKnown := len(launchers) > 0 ||
-		slices.ContainsFunc(n.Matches, func(m *event.Match) bool { return packagedUnits[unitOf(m)] == kind })
 	return generic.Filter(n.Matches, func(m *event.Match) bool {
 		unit := unitOf(m)
 		of, isKnown := packagedUnits[unit]
@@ -45,7 +43,7 @@ func (n *Node) withoutOtherUnits() []*event.Match {
 			return true
 		}
 		// The unit may be any. A stop, or a status with which OpenZiti's programs do not exit, is likelier a job's.
-		return !isOwnKnown && m.Effect != "" && m.Capture(capture.OtherStatus) == ""
+		return m.Effect != "" && m.Capture(capture.OtherStatus) == ""
 	})
 }
 

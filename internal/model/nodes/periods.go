@@ -52,7 +52,8 @@ func (n *Node) logsWhileWell() bool {
 // addPeriodsOf adds the period in which the node's i-th process ran, and the one that follows it.
 func (n *Node) addPeriodsOf(i int) {
 	l := n.Lifetimes[i]
-	if l.Launch != nil && l.Ended.State == "" && n.HasController {
+	isPending := l.Launch != nil && l.Ended.State == ""
+	if isPending && (n.HasController || l.Loop != nil && n.logsWhileWell()) {
 		return // it would have logged its startup
 	}
 

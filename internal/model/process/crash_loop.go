@@ -172,6 +172,7 @@ func FindSlowLoop(all []*Lifetime, from, last time.Time, maxBurstPause time.Dura
 	}
 	interval := crashes[len(crashes)-1].Sub(crashes[0]) / time.Duration(turns-1)
 	loop := SlowLoop{From: crashes[0], Count: len(crashes), Interval: interval}
+	// The log of a process that only its supervisor shows ends with its start, so the time since then counts here.
 	if l := all[len(all)-1]; l.isAssumedUp || !loop.MayContinueAfter(l.silentRun) {
 		return SlowLoop{}
 	}

@@ -138,7 +138,7 @@ func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*L
 	}
 
 	if run != nil {
-		run.endAtStopRequest()
+		run.endAtStopRequest(event.Nearby) // a kill after the timeout is routine only as part of a restart
 		run.findFinalStop(matches)
 		run.Exit = cmp.Or(run.Exit, ExitLogEnd)
 	}
@@ -188,7 +188,7 @@ func (l *Lifetime) startsOverAt(m *event.Match) bool {
 
 // endBefore completes the lifetime, given the first line of the next process.
 func (l *Lifetime) endBefore(next *event.Match) {
-	l.endAtStopRequest()
+	l.endAtStopRequest(maxStopTime)
 	if l.Exit == "" {
 		l.Exit = ExitSilent
 		if l.EndsAfterSnapshot() {

@@ -27,9 +27,9 @@ type Supervision struct {
 	loggedOn     bool // the process kept logging after StopRequest
 
 	// These are set by TimeLastLaunch.
-	silentRun   time.Duration // how long it has run since Launch, if other logs show that
+	silentRun   time.Duration // from Launch to the end of all logs, or 0
 	isManual    bool          // an operator started it, well after the last exit
-	isAssumedUp bool          // no other log shows when this one was collected
+	isAssumedUp bool          // nothing suggests that it is one more turn of a loop
 }
 
 // TimeLastLaunch notes for how long the last process has run, if only its supervisor's start shows it. The exits must
@@ -139,14 +139,14 @@ func (l *Lifetime) isReplacedAt(m *event.Match) bool {
 }
 
 // endAtStopRequest takes the request to stop for the shutdown of a process that logged no exit, unless the process had
-// already exited, outlived the request or did not react to it.
-func (l *Lifetime) endAtStopRequest() {
+// already exited, did not react to it, or took longer than a limit.
+func (l *Lifetime) endAtStopRequest(limit time.Duration) {
 	if l.Exit != "" || l.StopRequest == nil || l.loggedOn {
 		return
 	}
 	if exit := l.ExitReport; exit != nil {
 		wouldLogShutdown := l.Start != nil // a controller that logs its startup, and so had to be killed
-		if took := exit.LastAt.Sub(l.StopRequest.LastAt); took < 0 || took > maxStopTime || wouldLogShutdown {
+		if took := exit.LastAt.Sub(l.StopRequest.LastAt); took < 0 || took > limit || wouldLogShutdown {
 			return
 		}
 	}
@@ -175,7 +175,7 @@ func (l *Lifetime) findFinalStop(matches []*event.Match) {
 		}
 	}
 
-	endsLog := stop != nil && stop.LastAt.Equal(end)
+	endsLog := stop != nil && stop.LastAt.Equal(end) && end.After(l.Launch.LastAt)
 	if endsLog && end.After(scheduled) && !scheduled.After(l.ExitReport.LastAt) {
 		l.FinalStop = lastRepeat(stop)
 	}

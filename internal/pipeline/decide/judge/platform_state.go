@@ -43,7 +43,7 @@ func (j *judge) mayExitAgain(exit *event.Match) bool {
 	if n.IsAboutOtherUnit(exit) {
 		return n.Last.Sub(exit.LastAt) <= event.Nearby
 	}
-	last := n.Periods.Last().Process
+	last := n.LastLifetime()
 	return last != nil && last.Launch != nil && last.Loop != nil
 }
 

@@ -211,7 +211,9 @@ func (s search) isFirstTime(a *survey.Appearance) bool {
 		return false
 	}
 	if stop := s.History.LastShutdown(s.node.Name, a.Line.At.Add(1)); stop != nil {
-		if a.Line.At.Sub(stop.At) <= startupWindow {
+		l := s.node.LifetimeAt(a.Line.At)
+		isOfNextProcess := l != nil && l.Launch != nil && l.Shutdown != stop
+		if a.Line.At.Sub(stop.At) <= startupWindow && !isOfNextProcess {
 			return false
 		}
 	}
