@@ -52,9 +52,9 @@ func (n *Node) logsWhileWell() bool {
 // addPeriodsOf adds the period in which the node's i-th process ran, and the one that follows it.
 func (n *Node) addPeriodsOf(i int) {
 	l := n.Lifetimes[i]
-	isPending := l.Launch != nil && l.Ended.State == ""
-	if isPending && (n.HasController || l.Loop != nil && n.logsWhileWell()) {
-		return // it would have logged its startup
+	wouldLogStartup := n.HasController || l.Loop != nil && n.logsWhileWell()
+	if l.Launch != nil && l.Ended.State == "" && wouldLogStartup {
+		return // it has not come up yet
 	}
 
 	before := n.Periods.Last()
