@@ -260,6 +260,7 @@ func unitLines(entries string) (text string) {
 		"exits":  "ziti-edge-tunnel.service: Main process exited, code=exited, status=1/FAILURE",
 		"127":    "ziti-edge-tunnel.service: Main process exited, code=exited, status=127/n/a",
 		"fails":  "ziti-edge-tunnel.service: Failed with result 'exit-code'.",
+		"segv":   "ziti-edge-tunnel.service: Main process exited, code=dumped, status=11/SEGV",
 		"killed": "ziti-edge-tunnel.service: Main process exited, code=killed, status=9/KILL",
 	}
 	for entry := range strings.SplitSeq(entries, ", ") {
@@ -282,6 +283,8 @@ func TestPlatformOutput_ProcessesThatOnlySystemdLogs(t *testing.T) {
 		"a loop that is stopped":       {loop + ", 10:10 halts", "stopped on request", "^✘.*last at 09:10:09.*shut down at 09:10:10 and has not"},
 		"a loop between two turns":     {loop + ", 10:12 again halts", "crash loop", "^✘.*restart loop"},
 		"a loop that systemd gives up": {loop + ", 10:12 again halts limit", "crashed 4 times", "^✘.*was in a restart loop \\("},
+		"a loop of segfaults that is stopped": {
+			strings.ReplaceAll(loop, "exits", "segv") + ", 10:10 halts", "stopped on request", "^✘.*was in a restart loop"},
 		"a status without a rule": {
 			"10:00 127 fails, 10:03 starts 127 fails, 10:06 starts 127 fails", "crashed 3 times", "^✘.*status=127"},
 		"a stop that needs a kill":     {"10:00 stops, 11:30 killed", "down.*at 09:11:30", "^✘"},

@@ -160,7 +160,8 @@ func (l *Lifetime) endAtStopRequest(limit time.Duration) {
 // findFinalStop sets the FinalStop of the last process. Such a stop has no request, because no process runs. systemd
 // also stops a unit before it restarts it, but logs that it will.
 func (l *Lifetime) findFinalStop(matches []*event.Match) {
-	if l.Launch == nil || l.ExitReport == nil || l.StoppedSilently {
+	exit := cmp.Or(l.ExitReport, l.firstCrashLine) // a signal such as SIGSEGV counts as a crash
+	if l.Launch == nil || exit == nil || l.StoppedSilently {
 		return
 	}
 
@@ -176,7 +177,7 @@ func (l *Lifetime) findFinalStop(matches []*event.Match) {
 	}
 
 	endsLog := stop != nil && stop.LastAt.Equal(end) && end.After(l.Launch.LastAt)
-	if endsLog && end.After(scheduled) && !scheduled.After(l.ExitReport.LastAt) {
+	if endsLog && end.After(scheduled) && !scheduled.After(exit.LastAt) {
 		l.FinalStop = lastRepeat(stop)
 	}
 }
