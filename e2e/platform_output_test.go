@@ -303,17 +303,19 @@ func TestPlatformOutput_ProcessesThatOnlySystemdLogs(t *testing.T) {
 
 func TestPlatformOutput_FastLoopIsCountedOnce(t *testing.T) {
 	t.Parallel()
-	entries := "10:00 stops exits"
-	for turn := range 15 {
-		entries += fmt.Sprintf(", 10:%02d starts exits", 1+3*turn)
-	}
+	for _, exit := range []string{"exits", "segv"} {
+		entries := "10:00 stops exits"
+		for turn := range 15 {
+			entries += fmt.Sprintf(", 10:%02d starts %s", 1+3*turn, exit)
+		}
 
-	for end, want := range map[string]string{"": "crash loop", ", 10:46 starts": "running.*started at 09:10:46"} {
-		journal := routerLines(0, 9) + unitLines(entries+end) + routerLines(11, 59)
-		_, out, _ := zlogtest.Run(t, journal, "state")
-		zlogtest.CheckText(t, zlogtest.Unwrap(out), want, "")
-		_, out, _ = zlogtest.Run(t, journal, "timeline")
-		zlogtest.CheckText(t, out, "crashed 15 times", "")
+		for end, want := range map[string]string{"": "crash loop", ", 10:46 starts": "running.*started at 09:10:46"} {
+			journal := routerLines(0, 9) + unitLines(entries+end) + routerLines(11, 59)
+			_, out, _ := zlogtest.Run(t, journal, "state")
+			zlogtest.CheckText(t, zlogtest.Unwrap(out), want, "")
+			_, out, _ = zlogtest.Run(t, journal, "timeline")
+			zlogtest.CheckText(t, out, "crashed 15 times", "")
+		}
 	}
 }
 

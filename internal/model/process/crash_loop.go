@@ -38,12 +38,12 @@ func (l *Lifetime) Crashes() int {
 	crashed := l.Exit == ExitPanic || l.Exit == ExitCrashed
 	endsAtExitLine := l.Ended.Basis == Logged && l.Ended.Line == l.End
 	switch {
+	case l.Launch != nil && l.CrashLine() != nil:
+		return l.launches
 	case crashed && endsAtExitLine:
 		return l.End.Count
 	case l.Exit == ExitSilent && l.Ended.State == "": // many clients never log a shutdown, so only a short run counts
 		return generic.Btoi(l.StartLine() != nil && l.Ended.At.Sub(l.From) <= maxLoopWindow)
-	case l.Launch != nil && l.CrashLine() != nil:
-		return l.launches
 	case l.Exit == ExitSilent, l.Exit == ExitLogEnd && l.Ended.Basis == Logged:
 		return 1
 	}

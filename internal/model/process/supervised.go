@@ -77,7 +77,8 @@ func withSilentTurns(matches []*event.Match, hasController bool) (all []*event.M
 	}
 
 	isRepeatedTurn := func(m *event.Match) bool {
-		return m.Count > 1 && (m.Effect == effect.ServiceStarted || m.Effect == effect.ServiceExited)
+		isExit := m.Effect == effect.ServiceExited || m.Effect == effect.Crashed // such as SIGSEGV
+		return m.Count > 1 && (isExit || m.Effect == effect.ServiceStarted)
 	}
 	if !slices.ContainsFunc(matches[first:], isRepeatedTurn) {
 		return matches, first
