@@ -20,7 +20,7 @@ const (
 )
 
 // latestRelease is the directory in releasedDir that has every format.
-const latestRelease = "58985c87"
+const latestRelease = "9c9e8168"
 
 // forEachRelease runs a subtest with a temporary copy of the files of each release that has the named file.
 func forEachRelease(t *testing.T, name string, test func(t *testing.T, dir string)) {
