@@ -12,8 +12,9 @@ signatures:
       - status=203/EXEC # systemd 252
       - Failed at step EXEC spawning %s # systemd 252
       - Failed to locate executable %s # systemd 252
+      - Unable to locate executable %s # systemd 256
     capture:
-      binary: {field: text, regex: '(?:spawning|locate executable) (/[^\s:]+)'}
+      binary: {field: text, regex: "(?:spawning|locate executable) '?(/[^\\s:']+)"}
     meaning: The process never started, so it logged nothing.
     causes:
       - id: no-such-file
