@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -51,6 +52,38 @@ func generateNetwork(tb testing.TB, n loggen.Network) string {
 	dir := tb.TempDir()
 	if _, err := n.Write(dir); err != nil {
 		tb.Fatal(err)
+	}
+	return dir
+}
+
+// overlappingLogs writes a network in which each node has three files about the same hours: those of two processes, and
+// a copy of the later half of one. The race detector needs files that are large enough to be read at the same time.
+func overlappingLogs(t *testing.T) string {
+	t.Helper()
+	dir := generateNetwork(t, loggen.Network{
+		Controllers: 2, Routers: 2, Clients: 2, Hosts: 2,
+		Duration: 2 * time.Hour, DialInterval: time.Second, OutageFrom: time.Hour, OutageUntil: 90 * time.Minute,
+	})
+	paths, err := filepath.Glob(filepath.Join(dir, "*.log"))
+	must(t, err)
+
+	const startupLines = 5
+	for _, path := range paths {
+		data, err := os.ReadFile(path)
+		must(t, err)
+
+		var first, second []string
+		for i, line := range slices.Collect(strings.Lines(string(data))) {
+			if i < startupLines || i%2 == 0 {
+				first = append(first, line)
+			}
+			if i < startupLines || i%2 == 1 {
+				second = append(second, strings.Replace(line, "(5461)", "(7702)", 1))
+			}
+		}
+		for suffix, lines := range map[string][]string{"": first, ".1": second, ".2": first[len(first)/2:]} {
+			must(t, os.WriteFile(path+suffix, []byte(strings.Join(lines, "")), 0o600))
+		}
 	}
 	return dir
 }
@@ -118,6 +151,39 @@ func TestRead_OutputDoesNotDependOnParallelism(t *testing.T) {
 		}
 		if report(1) != report(8) {
 			t.Errorf("%s: the reports for 1 and 8 processors differ", name)
+		}
+	}
+}
+
+func TestRead_OverlappingLogsOfOneNodeGiveOneAnswer(t *testing.T) {
+	testscope.SkipUnlessExhaustiveOrRace(t)
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
+	dir := overlappingLogs(t)
+
+	res := analyzeWith(t, &analysis.Analyzer{Rules: loadBuiltinRules(t)}, []string{dir}, nil).Result
+	files := map[string]int{}
+	for _, source := range res.Sources {
+		files[source.Node]++
+	}
+	for _, node := range []string{"ctrl1", "router1", "host1", "client1"} {
+		if files[node] < 2 {
+			t.Fatalf("%s does not have several files: %v", node, files)
+		}
+	}
+
+	for _, command := range [][]string{
+		{"diagnose", "-o", "json"}, {"dial", loggen.FailingService}, {"report", "-o", "json=-"}, {"search", "refused"},
+	} {
+		answer := func(procs int) string {
+			runtime.GOMAXPROCS(procs)
+			out, errOut, code := zlog(t, "", append(command, dir)...)
+			if code == exitError {
+				t.Fatalf("%v: exit status %d: %s", command, code, errOut)
+			}
+			return out
+		}
+		if answer(1) != answer(8) {
+			t.Errorf("%v: the answers for 1 and 8 processors differ", command)
 		}
 	}
 }

@@ -18,7 +18,7 @@ import (
 )
 
 // A changeLine reports that something on the path of a dial started, stopped or was edited. Its line has no node and no
-// common time yet, and a local change no description.
+// common time yet, and most have no description.
 type changeLine struct {
 	change.Change
 	formerVersion string // set if the line has a version capture, as only users' rules do, and its value is new
@@ -49,24 +49,10 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 		l.version = is
 	}
 
-	if kind := m.Capture(capture.Kind); kind != "" {
-		subject := strings.TrimSpace(kind + " " + cmp.Or(m.Capture(capture.Name), c.Service))
-		c.Description = subject + " was " + m.Capture(capture.Did)
-		if m.Capture(capture.NamesClient) != "" {
-			c.Description += " " + cmp.Or(l.clientName(), l.stream, "a tunneler")
-		}
-		if by := m.Capture(capture.By); by != "" {
-			c.Description += " by " + by
-		}
-	}
-
 	if m.Capture(capture.Entity) != "" {
 		c.Edit = change.ParseEdit(m.Capture(capture.Name), m.Text)
 		if c.Edit.IsBookkeeping {
 			return
-		}
-		if len(c.Edit.Fields) > 0 {
-			c.Description += " (" + textutil.AndAtMost(c.Edit.Fields, maxFieldsNamed, "other fields") + ")"
 		}
 	}
 
@@ -104,9 +90,29 @@ func (n *Network) listChanges() change.List {
 			all[i].Description = c.describeLocal(n.logOf(c.Line).node, all[i].Line)
 		case c.IsNewHost:
 			all[i].Description = node + " began to host " + c.Service
+		default:
+			all[i].Description = c.describe(n.logOf(c.Line))
 		}
 	}
 	return change.NewList(all)
+}
+
+// describe returns a sentence on a change that l reports, such as the edit of a policy.
+func (c *changeLine) describe(l *processLog) string {
+	text, get := c.Description, c.Line.Capture
+	if kind := get(capture.Kind); kind != "" {
+		text = strings.TrimSpace(kind+" "+cmp.Or(get(capture.Name), c.Service)) + " was " + get(capture.Did)
+		if get(capture.NamesClient) != "" {
+			text += " " + cmp.Or(l.clientName(), l.stream, "a tunneler")
+		}
+		if by := get(capture.By); by != "" {
+			text += " by " + by
+		}
+	}
+	if c.Edit != nil && len(c.Edit.Fields) > 0 {
+		text += " (" + textutil.AndAtMost(c.Edit.Fields, maxFieldsNamed, "other fields") + ")"
+	}
+	return text
 }
 
 // Changes returns all restarts, reloads and edits of the data model.

@@ -43,6 +43,13 @@ func Read(store *record.Store, writers []*nodes.Node, listed []Listed) *Lines {
 
 	lines := &Lines{newLogSet()}
 	for _, r := range readers {
+		for _, l := range r.orderedLogs { // at most one
+			l.node = r.node
+			for _, name := range l.identities {
+				l.node.AddIdentity(name)
+			}
+			l.identities = nil
+		}
 		lines.merge(&r.logSet)
 	}
 	for _, row := range listed {
@@ -61,7 +68,8 @@ func newLogSet() logSet {
 	}
 }
 
-// A reader reads the consecutive pieces of one log into a logSet of its own.
+// A reader reads the consecutive pieces of one log into a logSet of its own. It must not touch its node, which
+// other readers may share.
 type reader struct {
 	logSet
 	node   *nodes.Node
