@@ -59,6 +59,7 @@ func (l *LiveReader) Resume(src diagnosis.Source) {
 	}
 
 	l.assembler.pieces.restore(src.Streams)
+	l.assembler.journals.restore(src.Journals)
 	l.assembler.prefixClocks.learn(src.Streams)
 	for _, p := range l.assembler.pieces.all {
 		p.prefix = l.assembler.prefixClocks.byWriter[p.key]
@@ -201,6 +202,7 @@ func (l *LiveReader) Summary() diagnosis.Source {
 	src.Gaps = append([]diagnosis.Gap{}, src.Gaps...)
 	src.Format, src.Wrapper = l.assembler.dominantFormat()
 	src.Streams = l.assembler.pieces.summarize(l.assembler.isZoneGiven)
+	src.Journals = l.assembler.summarizeJournals()
 	src.Host = l.assembler.onlyStreamName()
 	src.Unfamiliar = l.assembler.writers.unfamiliar()
 	l.assembler.times.writeTo(&src)

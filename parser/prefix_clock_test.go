@@ -80,3 +80,24 @@ func TestLiveReader_ResumesWithShiftOfJournal(t *testing.T) {
 		t.Errorf("got %s, want the time on the clock of the records", got)
 	}
 }
+
+func TestLiveReader_ResumesSpanOfJournal(t *testing.T) {
+	var saved diagnosis.Source
+	for _, line := range []string{
+		`Jul 09 16:00:00 er1 ziti[7]: {"level":"info","msg":"routine","time":"2026-07-09T14:00:00.000Z"}`,
+		"Jul 09 17:30:00 er1 CRON[80]: (root) CMD (true)",
+		"",
+	} {
+		l := NewLiveReader("journal", Options{WriterFilter: &WriterFilter{}}, func(*event.Event) {})
+		l.Resume(saved)
+		if _, err := l.Write([]byte(line + "\n")); err != nil {
+			t.Fatal(err)
+		}
+		saved = l.Summary()
+	}
+
+	j := saved.Journals[0]
+	if got := j.First.Format(time.DateTime) + " " + j.Last.Format(time.DateTime); got != "2026-07-09 14:00:00 2026-07-09 15:30:00" {
+		t.Errorf("got %s, want the first and the last line on the clock of the records", got)
+	}
+}

@@ -44,6 +44,18 @@ type Stream struct {
 	LastRun    Run       `json:"last_run,omitzero"` // at its last line, if the start is known
 }
 
+// A Journal is the span of the lines that journald or syslog has for one host in a source, whichever programs wrote
+// them. Like a Stream, it is not part of a report, but follow mode saves it.
+type Journal struct {
+	Host  string    `json:"host,omitempty"`
+	File  string    `json:"file,omitempty"`
+	First time.Time `json:"first"`
+	Last  time.Time `json:"last"`
+	// IsLocal is set if the times are the host's local ones, and no record shows how its own clock differs.
+	IsLocal    bool `json:"local,omitempty"`
+	HasSystemd bool `json:"systemd,omitempty"`
+}
+
 // The kernel's names for OpenZiti's executables, which it cuts to 15 characters.
 const (
 	KernelNameOfServer   = "ziti"

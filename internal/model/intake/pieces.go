@@ -96,6 +96,7 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 		}
 	})
 	c.applyPodStates()
+	c.setWatchedUntil()
 
 	joined := map[streams.Key]*Stream{} // the copy that replaces each stream of a resumed log
 	for _, p := range plan.Pieces {
@@ -164,6 +165,7 @@ func (c *Collector) resume(earlier, later streams.Key, joined map[streams.Key]*S
 	maps.Copy(whole.failed, next.failed)
 	whole.First = event.Earlier(whole.First, next.First)
 	whole.Last = event.Later(whole.Last, next.Last)
+	whole.WatchedUntil = event.Later(whole.WatchedUntil, next.WatchedUntil)
 	whole.Continues = whole.Continues || next.Continues
 
 	joined[earlier] = whole

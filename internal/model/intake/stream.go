@@ -26,6 +26,8 @@ type Stream struct {
 	Stub       bool             // the source ends exactly at the startup line with the ID of the process
 	First      time.Time
 	Last       time.Time
+	// WatchedUntil is how far the journal that the stream is part of goes on, or zero; see nodes.Node.
+	WatchedUntil time.Time
 
 	isOtherWriter bool // it overlaps the stream from which it was split, so their runs are not one node's
 

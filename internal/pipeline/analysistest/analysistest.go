@@ -13,6 +13,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"go.yaml.in/yaml/v4"
 
@@ -66,15 +67,21 @@ func Files(t *testing.T, logs string) map[string]string {
 // Analyze returns the analysis of some logs.
 func Analyze(t *testing.T, logs string) *analysis.Outcome {
 	t.Helper()
-	files := Files(t, logs)
-	limits := parser.DefaultLimits()
+	return AnalyzeFiles(t, &analysis.Analyzer{}, Files(t, logs))
+}
+
+// AnalyzeFiles returns the analysis of some texts, by file name. It gives a the built-in rules and the default limits.
+func AnalyzeFiles(t *testing.T, a *analysis.Analyzer, files map[string]string) *analysis.Outcome {
+	t.Helper()
+	a.Rules, a.Limits = Rules(t), parser.DefaultLimits()
+	a.Limits.Calendar = parser.NewCalendar(time.Date(2026, 12, 31, 0, 0, 0, 0, time.UTC))
 	var sources []*parser.Source
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		text := strings.NewReader(files[name])
-		sources = append(sources, parser.NewSpooledSource(name, text, text.Size(), limits))
+		sources = append(sources, parser.NewSpooledSource(name, text, text.Size(), a.Limits))
 	}
 
-	outcome, err := (&analysis.Analyzer{Rules: Rules(t), Limits: limits}).Analyze(t.Context(), sources, nil)
+	outcome, err := a.Analyze(t.Context(), sources, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -16,16 +16,17 @@ import (
 // position records how far a source has been read. A file is recognized by its first bytes and its size, together with
 // its inode, which survives a rename, or its path, which survives a copy, a restore or a new device number.
 type position struct {
-	Path    string             `json:"path"`
-	Device  uint64             `json:"device"`
-	Inode   uint64             `json:"inode"`
-	Head    string             `json:"head"` // SHA-256 of the first HeadLen bytes
-	HeadLen int                `json:"head_len"`
-	Offset  int64              `json:"at"` // the end of the last complete line
-	Pipe    bool               `json:"pipe"`
-	Done    bool               `json:"done"` // the source has ended
-	Summary diagnosis.Source   `json:"account"`
-	Streams []diagnosis.Stream `json:"streams,omitempty"` // those of Summary, which does not serialize them
+	Path     string              `json:"path"`
+	Device   uint64              `json:"device"`
+	Inode    uint64              `json:"inode"`
+	Head     string              `json:"head"` // SHA-256 of the first HeadLen bytes
+	HeadLen  int                 `json:"head_len"`
+	Offset   int64               `json:"at"` // the end of the last complete line
+	Pipe     bool                `json:"pipe"`
+	Done     bool                `json:"done"` // the source has ended
+	Summary  diagnosis.Source    `json:"account"`
+	Streams  []diagnosis.Stream  `json:"streams,omitempty"`  // those of Summary, which does not serialize them
+	Journals []diagnosis.Journal `json:"journals,omitempty"` // likewise
 
 	isRestored bool // the source had ended in an earlier run
 }
@@ -43,6 +44,7 @@ func (set *sourceSet) positions() []*position {
 	}
 	for _, p := range positions {
 		p.Streams = p.Summary.Streams
+		p.Journals = p.Summary.Journals
 	}
 	return positions
 }
@@ -70,6 +72,7 @@ func (set *sourceSet) restore(positions []*position) {
 	for _, p := range positions {
 		if p != nil {
 			p.Summary.Streams = p.Streams
+			p.Summary.Journals = p.Journals
 		}
 	}
 	for _, p := range positions {

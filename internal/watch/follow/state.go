@@ -119,7 +119,7 @@ func (st *state) rewind(history *intake.Saved) (end time.Time) {
 			delete(history.Warnings, p.Summary.Name)
 			p.Offset = 0
 			p.Summary = diagnosis.Source{Name: p.Summary.Name}
-			p.Streams = nil
+			p.Streams, p.Journals = nil, nil
 		}
 	}
 
