@@ -96,17 +96,13 @@ func (e *env) writeBundle(
 	if err != nil {
 		return err
 	}
-	input, err := e.newReplayableInput(c, in, paths)
-	if err != nil {
-		return err
-	}
 
 	scope := bundle.Excerpts
 	if flags.full {
 		scope = bundle.WholeLogs
 	}
 	defer redaction.unlockMap()
-	shared, err := e.redactedReport(c, redaction, input, scope)
+	shared, err := e.redactedReport(c, redaction, in, paths, scope)
 	if err != nil {
 		return err
 	}

@@ -21,6 +21,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/base/timefmt"
 	"zlog/internal/input/fileio"
+	"zlog/parser"
 	"zlog/rules"
 )
 
@@ -44,6 +45,7 @@ type env struct {
 	outputFiles       []outputFile     // existing files that the command will write
 	newOutputFiles    []outputFile     // files that it will create
 	temp              fileio.TempFiles // removed when the command ends
+	pins              parser.Pins      // released then
 	state             *runState
 	started           time.Time
 	noPager           bool
@@ -147,6 +149,7 @@ func (e *env) run(ctx context.Context, args []string) int {
 // cleanup removes the command's temporary files.
 func (e *env) cleanup() {
 	e.temp.RemoveAll()
+	e.pins.Release()
 }
 
 func rootCommand(e *env) *cobra.Command {

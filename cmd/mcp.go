@@ -17,7 +17,7 @@ import (
 )
 
 func mcpCommand(e *env) *cobra.Command {
-	in := &inputFlags{limits: parser.DefaultLimits()}
+	in := &inputFlags{limits: parser.DefaultLimits(), isShared: true}
 	redaction := &redactionFlags{}
 	c := &cobra.Command{
 		Use:   "mcp PATH...",
@@ -38,13 +38,8 @@ service, but the assistant may send the results to its provider.`,
 		}
 
 		e.registerOutput("--map", redaction.mapFile)
-		var sources []*parser.Source
-		input, inputErr := e.newReplayableInput(cc, in, paths)
-		if inputErr == nil {
-			var unopened []error
-			sources, unopened = input.open()
-			inputErr = errors.Join(unopened...)
-		}
+		sources, unopened, err := e.expandPaths(cc, in, paths)
+		inputErr := errors.Join(append(unopened, err)...)
 		// A client hides what a server prints before the handshake, so it gets the error from the tools.
 		if f, ok := e.in.(*os.File); inputErr != nil && ok && isTTY(f) {
 			return inputErr
@@ -71,6 +66,7 @@ service, but the assistant may send the results to its provider.`,
 					return nil, errors.New("zlog cannot open the logs; correct the paths in the client's " +
 						"configuration: " + redactor.RedactText(inputErr.Error()))
 				}
+				defer e.pins.Release() // the server may run for days
 				o, err := analyzer.Analyze(ctx, sources, nil)
 				if err != nil {
 					return nil, err
@@ -83,7 +79,7 @@ service, but the assistant may send the results to its provider.`,
 					return nil, err
 				}
 
-				logs := bundle.Input{Limits: in.limits, Open: func() []*parser.Source { return sources }}
+				logs := bundle.Input{Limits: in.limits, Sources: sources}
 				shared, err := bundle.Redact(ctx, logs, o, redactor, bundle.WholeLogs)
 				if err != nil {
 					return nil, err

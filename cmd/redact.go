@@ -19,7 +19,7 @@ import (
 )
 
 func redactCommand(e *env) *cobra.Command {
-	in := &inputFlags{limits: parser.DefaultLimits()}
+	in := &inputFlags{limits: parser.DefaultLimits(), isShared: true}
 	redaction := &redactionFlags{}
 	dir := ""
 	restore := false
@@ -57,18 +57,23 @@ With --restore, print a reply, from files or standard input, with the real names
 		}
 
 		e.registerOutput("--map", redaction.mapFile)
-		input, err := e.newReplayableInput(cc, in, args)
+		paths, err := e.inputPaths(cc, in, args)
 		if err != nil {
 			return err
 		}
-		return e.redactLogs(cc.Context(), input, redaction, dir)
+		sources, unopened, err := e.expandPaths(cc, in, paths)
+		if err != nil {
+			return err
+		}
+		return e.redactLogs(cc.Context(), bundle.Input{Sources: sources, Limits: in.limits}, unopened, redaction, dir)
 	}
 	return c
 }
 
 // redactLogs writes the redacted copies and prints a summary.
-func (e *env) redactLogs(ctx context.Context, input *replayableInput, redaction *redactionFlags, dir string) error {
-	_, unopened := input.open()
+func (e *env) redactLogs(
+	ctx context.Context, input bundle.Input, unopened []error, redaction *redactionFlags, dir string,
+) error {
 	defer redaction.unlockMap()
 	redactor, err := e.lockMapAndNewRedactor(ctx, redaction)
 	if err != nil {
@@ -77,7 +82,7 @@ func (e *env) redactLogs(ctx context.Context, input *replayableInput, redaction 
 
 	ctx, meter := e.showPhases(ctx, "analyzing logs")
 	defer meter.stop()
-	o, err := e.analyzeForNames(ctx, input.bundleInput())
+	o, err := e.analyzeForNames(ctx, input)
 	if err != nil {
 		return err
 	}
@@ -93,7 +98,7 @@ func (e *env) redactLogs(ctx context.Context, input *replayableInput, redaction 
 		}
 	}
 
-	copies, err := bundle.CopyLogs(ctx, input.bundleInput(), o, redactor, opts)
+	copies, err := bundle.CopyLogs(ctx, input, o, redactor, opts)
 	meter.stop()
 	if err != nil {
 		return fmt.Errorf("redact: %w", err)

@@ -3,11 +3,7 @@ package cmd
 import (
 	"context"
 	"fmt"
-	"io"
 	"io/fs"
-	"os"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -16,7 +12,6 @@ import (
 	"zlog/internal/base/progress"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/input/fileio"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/pipeline/builtin"
 	"zlog/internal/share/bundle"
@@ -81,15 +76,15 @@ func (r *redactionFlags) unlockMap() { r.mapLock.Unlock() }
 
 // redactedReport diagnoses the input and redacts the result.
 func (e *env) redactedReport(
-	c *cobra.Command, redaction *redactionFlags, input *replayableInput, scope bundle.Scope,
+	c *cobra.Command, redaction *redactionFlags, in *inputFlags, paths []string, scope bundle.Scope,
 ) (*bundle.Report, error) {
-	o, r, err := e.analyzeForSharing(c, redaction, input)
+	o, input, r, err := e.analyzeForSharing(c, redaction, in, paths)
 	if err != nil {
 		return nil, err
 	}
 
 	ctx, meter := e.showPhases(c.Context(), "finding private values")
-	shared, err := bundle.Redact(ctx, input.bundleInput(), o, r, scope)
+	shared, err := bundle.Redact(ctx, input, o, r, scope)
 	meter.stop()
 	if err != nil {
 		return nil, err
@@ -108,24 +103,22 @@ func (e *env) printReadErrors(r *diagnosis.Result) {
 	}
 }
 
-// analyzeForSharing diagnoses the input and returns the outcome with a redactor for it. Unreadable logs set
-// the exit status. The caller must defer redaction.unlockMap.
+// analyzeForSharing diagnoses the given paths. It returns the outcome with its input and a redactor for them.
+// Unreadable logs set the exit status. The caller must defer redaction.unlockMap.
 func (e *env) analyzeForSharing(
-	c *cobra.Command, redaction *redactionFlags, input *replayableInput,
-) (*analysis.Outcome, *redact.Redactor, error) {
-	stdin := e.in
-	e.in = input.stdinReader()
-	o, _, err := e.analyze(c, input.in, input.paths)
-	e.in = stdin
+	c *cobra.Command, redaction *redactionFlags, in *inputFlags, paths []string,
+) (*analysis.Outcome, bundle.Input, *redact.Redactor, error) {
+	in.isShared = true
+	o, _, err := e.analyze(c, in, paths)
 	if err != nil {
-		return nil, nil, err
+		return nil, bundle.Input{}, nil, err
 	}
 	if o.ReadFailed {
 		e.exitCode = exitError
 	}
 
 	r, err := e.lockMapAndNewRedactor(c.Context(), redaction)
-	return o, r, err
+	return o, bundle.Input{Sources: in.analyzed, Limits: in.limits}, r, err
 }
 
 // analyzeForNames analyzes the input without filters, which tells the redactor the names of its nodes and the names in
@@ -141,7 +134,7 @@ func (e *env) analyzeForNames(ctx context.Context, in bundle.Input) (*analysis.O
 	if a.Limits.Calendar == nil { // other dates could give other findings, and so other aliases
 		a.Limits.Calendar = parser.NewCalendar(a.LatestStart(time.Now()))
 	}
-	return a.Analyze(ctx, in.Open(), nil)
+	return a.Analyze(ctx, in.Sources, nil)
 }
 
 // printRedactionSummary prints what r replaced, and the remaining words that the user should review before sharing.
@@ -187,76 +180,4 @@ func (e *env) listKept(words []string) string {
 		words = append(words[:maxWords], fmt.Sprintf("%d more", more))
 	}
 	return textutil.And(words)
-}
-
-// replayableInput is command-line input that can be read more than once.
-type replayableInput struct {
-	in       *inputFlags
-	paths    []string
-	stdin    *io.SectionReader // nil if standard input is not read
-	excluded map[string]bool   // files that zlog wrote itself
-}
-
-// newReplayableInput checks the input paths and buffers standard input.
-func (e *env) newReplayableInput(c *cobra.Command, in *inputFlags, paths []string) (*replayableInput, error) {
-	paths, err := e.inputPaths(c, in, paths)
-	if err != nil {
-		return nil, err
-	}
-
-	input := &replayableInput{in: in, paths: paths, excluded: map[string]bool{}}
-	sources, _ := parser.Expand(paths, e.in, in.limits)
-	logs, err := e.guardLogsAndDropOwnOutput(sources)
-	if err != nil {
-		return nil, err
-	}
-
-	for _, s := range sources {
-		input.excluded[s.Name] = true
-	}
-	for _, s := range logs {
-		delete(input.excluded, s.Name)
-	}
-
-	for _, p := range paths {
-		if p == "-" && input.stdin == nil {
-			_, meter := e.showPhases(c.Context(), "reading standard input")
-			if lacksPipedInput(e.in) { // the user is typing
-				meter.stop()
-			}
-			input.stdin, err = e.temp.Buffer(e.in)
-			meter.stop()
-			if err != nil {
-				return nil, fmt.Errorf("read standard input: %w", err)
-			}
-		} else if info, err := os.Stat(p); err == nil && info.Mode()&os.ModeNamedPipe != 0 {
-			return nil, fmt.Errorf("%s is a pipe and can be read only once; redirect it to standard input instead", p)
-		}
-	}
-	return input, nil
-}
-
-// stdinReader returns the buffered standard input from its start.
-func (r *replayableInput) stdinReader() io.Reader {
-	if r.stdin == nil {
-		return strings.NewReader("")
-	}
-	return fileio.NewReaderFromStart(r.stdin)
-}
-
-// open opens the input again. It returns an error for each path that cannot be opened.
-func (r *replayableInput) open() ([]*parser.Source, []error) {
-	if r.in.fetched != nil {
-		return r.in.fetched.Sources, nil
-	}
-	sources, errs := parser.Expand(r.paths, r.stdinReader(), r.in.limits)
-	return slices.DeleteFunc(sources, func(s *parser.Source) bool { return r.excluded[s.Name] }), errs
-}
-
-// bundleInput returns the input in the form that package bundle takes.
-func (r *replayableInput) bundleInput() bundle.Input {
-	return bundle.Input{Limits: r.in.limits, Open: func() []*parser.Source {
-		sources, _ := r.open()
-		return sources
-	}}
 }

@@ -64,13 +64,8 @@ post or an AI assistant.`,
 		}
 
 		e.registerOutput("--map", redaction.mapFile)
-		input, err := e.newReplayableInput(cc, in, args)
-		if err != nil {
-			return err
-		}
-
 		defer redaction.unlockMap()
-		o, redactor, err := e.analyzeForSharing(cc, redaction, input)
+		o, input, redactor, err := e.analyzeForSharing(cc, redaction, in, args)
 		if err != nil {
 			return err
 		}
@@ -81,7 +76,7 @@ post or an AI assistant.`,
 		render := map[string]func(io.Writer) error{}
 		var result *diagnosis.Result
 		if slices.ContainsFunc(outs, func(o output) bool { return o.format != briefFormat }) {
-			shared, err := bundle.Redact(ctx, input.bundleInput(), o, redactor, bundle.CitedLines)
+			shared, err := bundle.Redact(ctx, input, o, redactor, bundle.CitedLines)
 			if err != nil {
 				return err
 			}
@@ -93,7 +88,7 @@ post or an AI assistant.`,
 		}
 
 		if slices.ContainsFunc(outs, func(o output) bool { return o.format == briefFormat }) {
-			brief, err := bundle.Brief(ctx, input.bundleInput(), o, redactor)
+			brief, err := bundle.Brief(ctx, input, o, redactor)
 			if err != nil {
 				return err
 			}

@@ -73,10 +73,8 @@ func TestRedact_PreservesDiagnoses(t *testing.T) {
 				return strings.Join(sortOutline(strings.Split(outline, "\n")), "\n")
 			}
 
-			in := bundle.Input{Limits: parser.DefaultLimits(), Open: func() []*parser.Source {
-				sources, _ := parser.Expand([]string{dir}, nil, parser.DefaultLimits())
-				return sources
-			}}
+			sources, _ := parser.Expand([]string{dir}, nil, parser.DefaultLimits())
+			in := bundle.Input{Limits: parser.DefaultLimits(), Sources: sources}
 			original := analyzeFiles(t, []string{dir})
 			want := normalize(diagnosis.Unmarked(diagnosisOutline(original.Result)))
 

@@ -32,19 +32,20 @@ func (e *env) writeTicket(
 		return "", err
 	}
 
+	var notes strings.Builder
+	background := newEnv(nil, io.Discard, &notes, e.pack) // the TUI owns the terminal
+	defer background.cleanup()
+
 	progress.Start(ctx, "analyzing logs", 0)
-	o, open, err := l.Snapshot(ctx)
+	o, sources, err := l.Snapshot(ctx, &background.pins)
 	if err != nil {
 		return "", err
 	}
-	shared, err := bundle.Redact(ctx, bundle.Input{Limits: in.limits, Open: open}, o, redactor, scope)
+	shared, err := bundle.Redact(ctx, bundle.Input{Limits: in.limits, Sources: sources}, o, redactor, scope)
 	if err != nil {
 		return "", err
 	}
 
-	var notes strings.Builder
-	background := newEnv(nil, io.Discard, &notes, e.pack) // the TUI owns the terminal
-	defer background.cleanup()
 	background.printReadErrors(shared.Page.Result)
 	if t.Format == tui.BundleFormat {
 		err = background.streamBundle(ctx, in, shared, w)

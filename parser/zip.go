@@ -78,11 +78,7 @@ func (sr *sourceReader) readZipMember(name string, f *zip.File, entry, depth int
 // zipReaderAt returns random access to a zip archive: the file itself, or a copy in memory.
 func (sr *sourceReader) zipReaderAt(r io.Reader, depth int) (io.ReaderAt, int64, error) {
 	if sr.file != nil && depth == 1 {
-		info, err := sr.file.Stat()
-		if err != nil {
-			return nil, 0, err
-		}
-		return sr.file, info.Size(), nil
+		return sr.file, sr.file.Size(), nil
 	}
 	b, err := io.ReadAll(io.LimitReader(r, maxInMemoryZipBytes+1))
 	if err == nil && len(b) > maxInMemoryZipBytes {

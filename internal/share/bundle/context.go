@@ -102,7 +102,7 @@ func (r *Report) readContext(ctx context.Context, src *parser.Source) map[int][]
 func (r *Report) redactContext(ctx context.Context) []diagnosis.Context {
 	progress.Start(ctx, "redacting the report", 0)
 	contexts := []diagnosis.Context{}
-	for _, src := range r.input.Open() {
+	for _, src := range r.input.rewound() {
 		byMember := r.readContext(ctx, src)
 		for i, name := range r.logs.members[src.Name] {
 			lines := byMember[i]

@@ -61,7 +61,10 @@ func CopyLogs(
 }
 
 func (r *Report) writeCopies(ctx context.Context, opts CopyOptions) (*Copies, error) {
-	sources := r.input.Open()
+	if err := r.checkPasses(ctx); err != nil { // a stream cannot be taken back
+		return nil, err
+	}
+	sources := r.input.Sources
 	names := copyNames(sources, r.logs.members, r.logName, opts.snapshot)
 
 	dir := &copyDir{}
@@ -78,14 +81,18 @@ func (r *Report) writeCopies(ctx context.Context, opts CopyOptions) (*Copies, er
 
 	result := &Copies{}
 	phase := startPass(ctx, "redacting logs", r.original)
-	for _, src := range r.input.Open() {
+	for _, src := range r.input.rewound() {
 		c := &copier{opts: opts, dir: dir, redactor: r.Redactor, source: src.Name, names: names[src.Name], member: -1}
 		logs := r.readShared(ctx, src, phase, func(l parser.RawLine) {
 			if !l.Evidence || !opts.snapshot {
 				c.line(l)
 			}
 		})
-		if err := cmp.Or(c.err, c.endMember(), ctx.Err()); err != nil {
+		err := cmp.Or(c.err, c.endMember())
+		if err := r.checkPasses(ctx); err != nil {
+			return nil, err
+		}
+		if err != nil {
 			if opts.Stream == nil {
 				err = fmt.Errorf("write to %s: %w", opts.Dir, fileio.StripPathError(err))
 			}

@@ -30,7 +30,7 @@ func (w *writer) shrink(ctx context.Context, archive *Archive) (*Archive, error)
 		textutil.Size(archive.Data.Size()), textutil.Size(w.opts.MaxSize))
 
 	progress.Start(ctx, "analyzing logs", 0)
-	o, err := w.opts.Analyzer.Analyze(ctx, w.report.input.Open(), nil) // the first history was dropped
+	o, err := w.opts.Analyzer.Analyze(ctx, w.report.input.rewound(), nil) // the first history was dropped
 	if err != nil {
 		return nil, err
 	}

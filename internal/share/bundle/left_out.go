@@ -52,7 +52,7 @@ func findUnknownFiles(ctx context.Context, in Input, o *analysis.Outcome) unknow
 
 	var lists []string
 	ignored := ignoredLines(o.Result)
-	for _, src := range in.Open() {
+	for _, src := range in.rewound() {
 		if !slices.ContainsFunc(names, func(name string) bool { return belongsTo(name, src.Name) }) {
 			continue
 		}

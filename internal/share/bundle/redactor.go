@@ -90,7 +90,7 @@ func (r *Report) learnPrivateValues(ctx context.Context) {
 	index := logIndex{members: map[string][]string{}, longLines: map[string]map[int]int{}}
 	phase := startPass(ctx, "finding private values", r.original)
 
-	for _, src := range r.input.Open() {
+	for _, src := range r.input.rewound() {
 		member := -1
 		var stream *redact.Stream
 		longLines := map[int]map[int]int{}

@@ -11,6 +11,7 @@ package bundle
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"strings"
 
 	"zlog/internal/base/progress"
@@ -25,8 +26,16 @@ import (
 // Input is a set of logs that can be read repeatedly. Redaction needs several passes, because a value that is
 // recognized as private in one line must also be removed from earlier lines.
 type Input struct {
-	Open   func() []*parser.Source // returns the sources, positioned at their start
-	Limits parser.Limits
+	Sources []*parser.Source // from parser.Pin, so that every pass has the lines that were analyzed
+	Limits  parser.Limits
+}
+
+// rewound returns the sources, positioned at their start.
+func (in Input) rewound() []*parser.Source {
+	for _, s := range in.Sources {
+		s.Rewind()
+	}
+	return in.Sources
 }
 
 // Scope says how much of the logs is shared with a report.
@@ -79,7 +88,18 @@ func (r *Report) redact(ctx context.Context) (*Report, error) {
 	res.Redaction = countRedactions(redactor)
 
 	r.Page = report.Page{Result: res, Contexts: contexts, SourceDir: redactor.RedactFileName(r.dir)}
-	return r, ctx.Err()
+	return r, r.checkPasses(ctx)
+}
+
+// checkPasses returns an error if a pass over the input was canceled, or did not have the lines that were analyzed.
+func (r *Report) checkPasses(ctx context.Context) error {
+	for _, s := range r.input.Sources {
+		if s.Changed() {
+			return fmt.Errorf("%s was truncated or replaced while it was being read; run the command again",
+				r.Redactor.RedactFileName(s.Name))
+		}
+	}
+	return ctx.Err()
 }
 
 // newReport returns a Report without a Page, and tells redactor what the analysis knows about the input. Everything
@@ -90,7 +110,7 @@ func newReport(in Input, o *analysis.Outcome, redactor *redact.Redactor, scope S
 	res.Observations = ranker.observe()
 	res.Unrecognized = unknown.sharedMessages(res.Unrecognized)
 	res.RestoreLineNumbers() // a log with its newest line first is read, and copied, from its end
-	dir := commonDir(in.Open())
+	dir := commonDir(in.Sources)
 
 	unmarked := diagnosis.ForPrograms(res)
 	redactor.KeepNodeNames(o.Evidence.Names()...)

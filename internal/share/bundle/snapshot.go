@@ -3,7 +3,6 @@ package bundle
 import (
 	"bytes"
 	"context"
-	"errors"
 	"os"
 	"path/filepath"
 
@@ -13,12 +12,8 @@ import (
 // WriteSnapshot writes what a bundle has for diagnosis to the empty directory dir: a redacted copy of each log, and the
 // summary of the evidence. The scope of r must be WholeLogs.
 func (r *Report) WriteSnapshot(ctx context.Context, dir string) error {
-	copies, err := r.writeCopies(ctx, CopyOptions{Dir: dir, snapshot: true})
-	if err != nil {
+	if _, err := r.writeCopies(ctx, CopyOptions{Dir: dir, snapshot: true}); err != nil {
 		return err
-	}
-	if len(copies.Errors) > 0 && !r.outcome.ReadFailed { // otherwise the report names what is missing
-		return errors.New("the input changed while it was being read: " + copies.Errors[0])
 	}
 
 	summary := r.evidenceSummary()

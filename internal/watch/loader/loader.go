@@ -131,33 +131,17 @@ func (l *Loader) Updates() <-chan Update { return l.updates }
 // Log returns the records loaded so far.
 func (l *Loader) Log() *index.Index { return l.index }
 
-// Snapshot analyzes the input loaded so far. open returns that input again, without the lines that a pipe or a followed
-// file has gained since, whose names redaction would not know. It must not be called before the first result.
-func (l *Loader) Snapshot(ctx context.Context) (o *analysis.Outcome, open func() []*parser.Source, err error) {
+// Snapshot analyzes the input loaded so far. It also returns that input, without the lines that it gains later, whose
+// names redaction would not know. It must not be called before the first result.
+func (l *Loader) Snapshot(ctx context.Context, pins *parser.Pins) (*analysis.Outcome, []*parser.Source, error) {
 	l.analyzing.Lock()
 	defer l.analyzing.Unlock()
-	open = l.freezeInput()
-	if o, err = l.diagnose(ctx, open()); err != nil {
+	sources, err := pins.Pin(l.freezeInput()())
+	if err != nil {
 		return nil, nil, err
 	}
-	return o, open, l.checkStillReadable(o.Result)
-}
-
-// checkStillReadable returns an error if a log was rotated or removed after the result on the screen was read from it.
-func (l *Loader) checkStillReadable(now *diagnosis.Result) error {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-
-	wasRead := map[string]bool{}
-	for _, s := range l.latest.Result.Sources {
-		wasRead[s.Name] = s.Error == ""
-	}
-	for _, s := range now.Sources {
-		if s.Error != "" && wasRead[s.Name] {
-			return errors.New("the logs have changed, so open them again: " + s.Error)
-		}
-	}
-	return nil
+	o, err := l.diagnose(ctx, sources)
+	return o, sources, err
 }
 
 // freezeInput returns a function that opens the input loaded so far from its start.

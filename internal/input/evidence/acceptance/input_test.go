@@ -182,10 +182,8 @@ func TestScrub_RemovesSecretsAndKeepsLineNumbers(t *testing.T) {
 // share writes a bundle and returns its path and the text of all its files.
 func share(t *testing.T, outcome *analysis.Outcome, level redact.Mode, paths ...string) (path, text string) {
 	t.Helper()
-	in := bundle.Input{Limits: parser.DefaultLimits(), Open: func() []*parser.Source {
-		sources, _ := parser.Expand(paths, nil, parser.DefaultLimits())
-		return sources
-	}}
+	sources, _ := parser.Expand(paths, nil, parser.DefaultLimits())
+	in := bundle.Input{Limits: parser.DefaultLimits(), Sources: sources}
 	redactor, err := bundle.NewRedactor(builtinPack, bundle.RedactOptions{Level: level})
 	if err != nil {
 		t.Fatal(err)
