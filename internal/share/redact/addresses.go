@@ -1,6 +1,7 @@
 package redact
 
 import (
+	"iter"
 	"net/netip"
 	"strings"
 )
@@ -181,67 +182,44 @@ func parseIP(s string) (netip.Addr, bool) {
 // redactIPs replaces the IP addresses in s. If knownOnly is set, it replaces only those that already have an alias.
 func (r *Redactor) redactIPs(s string, knownOnly bool) string {
 	sp := splicer{src: s}
-	for i := 0; i < len(s); {
-		c := s[i]
-		if !isIPByte(c) {
-			i++
+	for from, to := range runsOf(s, isIPByte) {
+		if from < sp.last || to-from < 3 || to-from > 60 || strings.IndexByte(s[from:to], ':') < 0 {
 			continue
 		}
-
-		end := i + 1
-		for end < len(s) && isIPByte(s[end]) {
-			end++
-		}
-		from, to := i, end
-		i = end
-
-		if to-from < 3 || to-from > 60 || !hasIPSeparators(s[from:to]) {
-			continue
-		}
-		if alias, start, end := r.findIP(s, from, to, knownOnly); alias != "" {
+		if alias, start, end := r.findHexAddress(s, from, to, knownOnly); alias != "" {
 			sp.replace(start, end, alias)
-			i = end
 		}
 	}
-	return sp.finish()
+	return r.redactIPv4(sp.finish(), knownOnly)
 }
 
-// hasIPSeparators reports whether s has a dot, as every IPv4 address does, or two colons, as every IPv6 address does.
-func hasIPSeparators(s string) bool {
-	return strings.IndexByte(s, '.') >= 0 || strings.Count(s, ":") >= 2
+// runsOf iterates over the start and end of each run of bytes in s that satisfy isMember.
+func runsOf(s string, isMember func(byte) bool) iter.Seq2[int, int] {
+	return func(yield func(from, to int) bool) {
+		for to := 0; to < len(s); to++ {
+			from := to
+			for to < len(s) && isMember(s[to]) {
+				to++
+			}
+			if to > from && !yield(from, to) {
+				return
+			}
+		}
+	}
 }
 
 func isIPByte(c byte) bool {
 	return isHexDigit(c) || c == ':' || c == '.'
 }
 
-// findIP looks for an IP address in s[from:to], a run of hex digits, dots and colons. It returns the address's alias
-// and its start and end in s. The alias is empty if there is nothing to replace.
-func (r *Redactor) findIP(s string, from, to int, knownOnly bool) (alias string, start, end int) {
-	addr, start, end := findIPv6(s, from, to)
-	if addr.IsValid() {
-		next := byteAt(s, end)
-		wordContinues := isWordByte(next) || next == '-'
-		if wordContinues || !isPlausibleIPv6(s[start:end]) {
-			return "", 0, 0
-		}
-		end = zoneEnd(s, end)
-	} else {
-		addr, start, end = findIPv4(s, from, to)
-		if !addr.IsValid() {
-			return "", 0, 0
-		}
-	}
-	return r.aliasForIP(addr, s[start:end], knownOnly), start, end
-}
+// hexAddressPattern captures an address that does not parse: the start of an IPv6 address, as netstat cuts it, and an
+// IPv4 address as /proc/net/tcp has it.
+var hexAddressPattern = newLazyRegexp(
+	`^(?:((?i:200[1-3]|2[4-6a-c][\da-f]{2}|fd[\da-f]{2})(?::[\da-fA-F]{1,4}){2,})|([\dA-F]{8}):[\dA-F]{4}$)`)
 
-// findIPv6 parses s[from:to], without surrounding punctuation, as an IPv6 address. It returns the address and its
-// start and end in s, or the zero Addr.
-func findIPv6(s string, from, to int) (addr netip.Addr, start, end int) {
-	if run := s[from:to]; strings.Count(run, ":") < 2 || !strings.ContainsAny(run, "0123456789") {
-		return netip.Addr{}, 0, 0
-	}
-
+// findHexAddress looks for an address in s[from:to], a run of hex digits, dots and colons. It returns the address's
+// alias and its start and end in s. The alias is empty if there is nothing to replace.
+func (r *Redactor) findHexAddress(s string, from, to int, knownOnly bool) (alias string, start, end int) {
 	start, end = trimIPv6Punctuation(s, from, to)
 	if start > 0 && isWordByte(s[start-1]) && !followsEscape(s, start) { // "node:fd00::1": the run starts inside a word
 		start += strings.IndexByte(s[start:end], ':') + 1
@@ -249,11 +227,27 @@ func findIPv6(s string, from, to int) (addr netip.Addr, start, end int) {
 	if dot := strings.IndexByte(s[start:end], '.'); dot > 0 && strings.Count(s[start:end], ".") < 3 {
 		end = start + dot // a port or a file extension, rather than an embedded IPv4 address
 	}
-
-	if addr, err := netip.ParseAddr(s[start:end]); err == nil && addr.Is6() {
-		return addr, start, end
+	if strings.Count(s[start:end], ":") == 8 || strings.Count(s[start:end], ".") == 4 {
+		end = start + strings.LastIndexAny(s[start:end], ":.") // a port without brackets
 	}
-	return netip.Addr{}, 0, 0
+
+	text := s[start:end]
+	if isWordByte(byteAt(s, end)) || byteAt(s, end) == '-' || !strings.ContainsAny(text, "0123456789") {
+		return "", 0, 0
+	}
+	if addr, err := netip.ParseAddr(text); err == nil && addr.Is6() && isPlausibleIPv6(text) {
+		end = zoneEnd(s, end)
+		return r.aliasForIP(addr, s[start:end], knownOnly), start, end
+	}
+
+	if colon := strings.IndexByte(text, ':'); colon != 4 && colon != 8 { // a time
+		return "", 0, 0
+	}
+	m := hexAddressPattern.get().FindStringSubmatch(text)
+	if m == nil || m[2] == "00000000" || m[2] == "0100007F" {
+		return "", 0, 0
+	}
+	return r.aliasForNotation(m[1]+m[2], knownOnly), start, start + len(m[1]+m[2])
 }
 
 // trimIPv6Punctuation returns the bounds of s[start:end] without the dots and single colons around it. A double colon
@@ -279,41 +273,6 @@ func zoneEnd(s string, i int) int {
 		i++
 	}
 	return i
-}
-
-// findIPv4 returns the first IPv4 address in s[from:to] and its start and end in s, or the zero Addr.
-func findIPv4(s string, from, to int) (addr netip.Addr, start, end int) {
-	for start = from; start < to; start++ {
-		if !isDigit(s[start]) || continuesWordOrNumber(s, start) {
-			continue
-		}
-
-		end = start
-		for end < to && (isDigit(s[end]) || s[end] == '.') {
-			end++
-		}
-		text := strings.TrimRight(s[start:end], ".")
-		end = start + len(text)
-
-		endsWord := end == len(s) || !isWordByte(s[end]) || s[end] == '_'
-		if strings.Count(text, ".") == 3 && endsWord && !followsVersionWord(s, start) {
-			if addr, err := netip.ParseAddr(text); err == nil {
-				return addr, start, end
-			}
-		}
-		start = end
-	}
-	return netip.Addr{}, 0, 0
-}
-
-// continuesWordOrNumber reports whether s[i] follows a dot, a letter or a digit. An underscore separates words, as in
-// peer_10.0.0.1, and so does an escape such as \n.
-func continuesWordOrNumber(s string, i int) bool {
-	previous := byteAt(s, i-1)
-	if previous == '.' {
-		return true
-	}
-	return isWordByte(previous) && previous != '_' && !followsEscape(s, i)
 }
 
 // isPlausibleIPv6 reports whether s, which parses as IPv6, is likely to be an address rather than text such as a::b.
@@ -357,6 +316,9 @@ var versionedProducts = []string{"desktop edge", "mobile edge", "zdew", "zde"}
 // "version" or a product name and a slash.
 func followsVersionWord(s string, i int) bool {
 	preceding := strings.ToLower(strings.TrimRight(s[max(0, i-24):i], ` :="'[(`))
+	if byteAt(s, i-1) == 'v' && !isWordByte(byteAt(s, i-2)) {
+		return true
+	}
 	for _, word := range versionWords {
 		before, ok := strings.CutSuffix(preceding, word)
 		if !ok {

@@ -53,6 +53,13 @@ patterns:
   - {class: host, regex: 'Hostname: +([\w.\-]+)/'}
   - {class: host, regex: 'Hostname: +[\w.\-]+/([\w.\-]+)'}
   - {class: word, regex: '\] claims(\{ .*\})'}
+  # An IP address as Go prints its bytes, and as FTP sends it.
+  - {class: host, regex: ' 0 255 255 (\d{1,3}(?: \d{1,3}){3})\]'}
+  - {class: host, regex: '\[(10(?: \d{1,3}){3})\]'}
+  - {class: host, regex: '\[(172 (?:1[6-9]|2\d|3[01])(?: \d{1,3}){2})\]'}
+  - {class: host, regex: '\[(192 168(?: \d{1,3}){2})\]'}
+  - {class: host, regex: 'PORT (\d{1,3}(?:,\d{1,3}){3}),\d'}
+  - {class: host, regex: 'Passive Mode \((\d{1,3}(?:,\d{1,3}){3}),\d'}
   # The ziti CLI: a login, a filter, a row of the policy advisor, and a service's config.
   - {class: user, regex: ' login (?:[^|;&"]* )?(?:-u|--username)[ =]+["'']?(\w[\w.@\-]*)'}
   - {class: name, regex: '[''" .(]name (?:=|!=|i?contains) \\?"([^"\\$<]+)'}

@@ -2,38 +2,48 @@ package redact
 
 import "strings"
 
-// macPattern matches 02:42:ac:11:00:02, but not part of a longer fingerprint.
-var macPattern = newLazyRegexp(
-	`(?:^|[^\w:\-])([0-9a-fA-F]{2}(?::[0-9a-fA-F]{2}){5}|[0-9a-fA-F]{2}(?:-[0-9a-fA-F]{2}){5})(?:[^\w:\-]|$)`)
-
-// redactMACs replaces the MAC addresses in s that have separators.
+// redactMACs replaces the MAC addresses in s that have separators, but no part of a longer fingerprint.
 func (r *Redactor) redactMACs(s string) string {
-	for i := 2; i+14 < len(s); i++ {
-		separator := s[i]
-		if separator != ':' && separator != '-' {
+	sp := splicer{src: s}
+	for from, to := range runsOf(s, func(c byte) bool { return isIPByte(c) || c == '-' }) {
+		if to-from < minMACBytes {
 			continue
 		}
-		// The pattern is slow, so first look for the other four separators of 3c:22:fb:9a:10:7f.
-		if s[i+3] == separator && s[i+6] == separator && s[i+9] == separator && s[i+12] == separator {
-			return r.replaceMatches(s, macPattern, func(v string) string { return r.replaceValue(Device, v) })
+		if isWordByte(byteAt(s, from-1)) { // the run starts within a label, as in "mac:3c:22:fb:9a:10:7f"
+			from += strings.IndexAny(s[from:to], macSeparators) + 1
+		}
+
+		from = to - len(strings.TrimLeft(s[from:to], macSeparators))
+		mac := strings.TrimRight(s[from:to], macSeparators)
+		if end := from + len(mac); isSeparatedMAC(mac) && !isWordByte(byteAt(s, end)) {
+			sp.replace(from, end, r.replaceValue(Device, mac))
 		}
 	}
-	return s
+	return sp.finish()
 }
 
-// isSeparatedMAC reports whether v has the form 3c:22:fb:9a:10:7f, 3C-22-FB-9A-10-7F or 3c22.fb9a.107f.
+const (
+	macSeparators = ":.-"
+	minMACBytes   = len("0:1:2:3:4:5")
+)
+
+// isSeparatedMAC reports whether v has a form such as 3c:22:fb:9a:10:7f, 3C-22-FB-9A-10-7F, 3c22.fb9a.107f or
+// 3c22fb-9a107f. BSD's arp omits leading zeros.
 func isSeparatedMAC(v string) bool {
-	switch len(v) {
-	case len("3c:22:fb:9a:10:7f"):
-		separator := v[2]
-		if separator != ':' && separator != '-' {
+	at := strings.IndexAny(v, macSeparators)
+	if len(v) < minMACBytes || len(v) > len("3c:22:fb:9a:10:7f") || at < 0 {
+		return false
+	}
+
+	groups := strings.Count(v, v[at:at+1]) + 1
+	for group := range strings.SplitSeq(v, v[at:at+1]) {
+		isShortened := len(group) == 1 && groups == 6 && v[at] == ':'
+		if !isHex(group) || len(group)*groups != 12 && !isShortened {
 			return false
 		}
-		return v[5] == separator && v[14] == separator && isBareMAC(strings.ReplaceAll(v, v[2:3], ""))
-	case len("3c22.fb9a.107f"):
-		return v[4] == '.' && v[9] == '.' && isBareMAC(strings.ReplaceAll(v, ".", ""))
 	}
-	return false
+	mayBeTimeOrRange := groups == 2 && (v[at] != '-' || isDigits(v[:at]+v[at+1:]) && v[0] != '0')
+	return groups != 4 && !mayBeTimeOrRange
 }
 
 // isBareMAC reports whether v is 12 hex digits, the form in which the controller stores a MAC address. A revision or a

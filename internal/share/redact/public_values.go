@@ -69,7 +69,8 @@ func isNumberTimeOrVersion(v string, i int) bool {
 		}
 		digitRun = 0
 	}
-	return dots < 3 && letters < 8
+	mayBeAddress := dots == 2 && (digitsEnd(v, 0) == 3 || isSeparatedMAC(v)) // 172.22.9 or 0050.5612.3456
+	return dots < 3 && letters < 8 && !mayBeAddress
 }
 
 // isGeneratedID reports whether v looks machine-generated, like 3waMmq7w7, a UUID or a hash. Names that people choose
