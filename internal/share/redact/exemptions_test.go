@@ -108,6 +108,10 @@ func TestVocabulary_TermsStay(t *testing.T) {
 		"error while loading shared libraries: libjson-c.so.5: cannot open shared object file: No such file or directory",
 		"x509: cannot verify signature: insecure algorithm MD5-RSA (temporarily override with GODEBUG=x509sha1=1)",
 		`{"level":"info","msg":"x","zone":"Europe/Berlin"}`,
+		"no matching manifest for linux/arm64/v8 in the manifest list entries",
+		"must set spec.containers[0].securityContext.allowPrivilegeEscalation=false",
+		"TZ=Canada/Eastern Etc/GMT+5, Pacific Daylight Time",
+		`{"level":"info","msg":"x","notAfter":"2026-12-08 09:00:00 +1100 AEDT","tz":"PST"}`,
 		"taint node.kubernetes.io/not-ready:NoSchedule",
 	)
 }
@@ -120,7 +124,7 @@ func TestVocabulary_AdmitsNoOtherName(t *testing.T) {
 		"at 09:00:00 QKAT":                       "at 09:00:00 word-1",
 		"service=audit\nfrom audit":              "service=service-1\nfrom service-1",
 	})
-	checkRedacted(t, Strict, map[string]string{"at 05:00 EDT": "at 05:00 word-1"})
+	checkRedacted(t, Strict, map[string]string{"at 05:00 EDT": "at 05:00 EDT", "from EDT": "from word-1"})
 }
 
 func TestVocabulary_DoesNotOutrankAPrivatePosition(t *testing.T) {

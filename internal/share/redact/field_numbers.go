@@ -1,6 +1,9 @@
 package redact
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // A long number in a field may be that of a card, a phone or a device, and a precise decimal may be a position. Level
 // Strict replaces them unless the field is known to hold a time, a size, a counter or a statistic.
@@ -13,11 +16,14 @@ var (
 	// identifyingNumberPattern matches a number that is too long to be a scalar, or that has four decimals or more.
 	identifyingNumberPattern = newLazyRegexp(`-?(?:\d+\.\d{4,}|\d{9,}(?:\.\d+)?)(?:[eE]\+?\d+)?`)
 
-	// measureWords holds the words that mark a field as a measure. OpenZiti logs durations in nanoseconds.
-	measureWords = newStringSet(`time timestamp timespan timeout timeouts interval duration delay latency lifetime
-		elapsed uptime threshold silence backoff since ttl ns nanos us ms millis sec secs seconds size bytes length
-		len limit offset count total usage rx tx index idx term seq sequence cost rate mean min max stddev
-		variance p version`)
+	// durationWords and measureWords mark a field as a measure. OpenZiti logs durations in nanoseconds.
+	durationWords = newStringSet(`time timestamp timespan timeout timeouts interval duration delay latency lifetime
+		elapsed uptime threshold silence backoff since ttl age grace period remaining took wait waited rtt lag skew`)
+	measureWords = newStringSet(`ns nanos us ms millis sec secs seconds size bytes length len limit offset count total
+		usage rx tx index idx term seq sequence cost rate mean min max stddev variance p version sum avg average median`)
+
+	// identifierWords end the key of a number that is no duration, whatever its other words.
+	identifierWords = newStringSet(`id ids number no code key token phone user account card lat lon latitude longitude`)
 )
 
 // redactFieldNumbers replaces the identifying numbers in the unknown fields of line, whatever its format. A number in
@@ -38,7 +44,7 @@ func (r *Redactor) redactFieldNumbers(line string) string {
 		}
 		for _, m := range fieldNumbersPattern.get().FindAllStringSubmatchIndex(line[from:at], -1) {
 			key, quote := line[from+m[2]:from+m[3]], line[from+m[4]:from+m[5]]
-			if from+m[7] >= end && !isMeasureKey(key) {
+			if from+m[7] >= end && !isMeasureKey(key, line) {
 				r.replaceNumbers(&sp, from+m[6], from+m[7], quote)
 			}
 		}
@@ -102,17 +108,17 @@ func followsSeconds(s string, i int) bool {
 	return i >= len(shape) && startsWithShape(s[i-len(shape):], shape)
 }
 
-// isMeasureKey reports whether the last word of key is in measureWords, as that of idleTime and m1_rate is, or whether
-// key names one of OpenZiti's counters.
-func isMeasureKey(key string) bool {
-	if hasAnySuffix(normalizeKey(key), "connid", "txid", "nextdial", "sincelastdial", "sinceleader") {
+// isMeasureKey reports whether key, a field of line, names one of OpenZiti's counters, ends in a measure as m1_rate
+// does, or has a duration among its words as timeSinceLastResponse does.
+func isMeasureKey(key, line string) bool {
+	isGauge := key == "value" && strings.Contains(line, "metric")
+	if isGauge || hasAnySuffix(normalizeKey(key), "connid", "txid", "nextdial", "stddev") {
 		return true
 	}
 
-	end := len(strings.TrimRightFunc(key, isNotLetter))
-	start := end - 1
-	for start > 0 && isLetter(key[start-1]) && !startsCamelCaseWord(key, start) {
-		start--
+	words := wordsOfKey(key)
+	if len(words) == 0 || identifierWords[words[len(words)-1]] {
+		return false
 	}
-	return start >= 0 && measureWords[lowerASCII(key[start:end])]
+	return measureWords[words[len(words)-1]] || slices.ContainsFunc(words, func(w string) bool { return durationWords[w] })
 }

@@ -14,7 +14,7 @@ const (
 
 	// labelSuffixes may end a longer label, as in lastIndex, whereas labelWords must stand alone.
 	labelSuffixes = `pid|uid|gid|index|idx|size|byte|length|limit|offset|time|timeout|stamp|[nu]sec|nofile|max|` +
-		`errno`
+		`errno|took|elapsed|duration|latency`
 	labelWords = `count|process|kill|goroutine|thread|tid|term|entry|sector|block|inode|ino|page|line|len|` +
 		`capacity|seq|serial|since|until|tail|min|total|used|free|available|usage|rss|ttl|version|build|` +
 		`revision|status|error|(?:exit|error|status|return) code|chown|file|expected|got|wanted|port|applied|` +

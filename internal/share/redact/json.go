@@ -340,8 +340,8 @@ func (r *Redactor) redactArray(s, key string, class Class, depth int) string {
 
 		classFromFlag = ""
 		if arg := s[i:end]; len(arg) > 3 && arg[1] == '-' {
-			name := normalizeKey(unquoteJSON(arg))
-			if !strings.ContainsAny(name, "= ") && secretClass(name) == Secret || name == "p" {
+			name := unquoteJSON(arg)
+			if !strings.Contains(name, "=") && secretClass(name) == Secret || normalizeKey(name) == "p" {
 				classFromFlag = Secret
 			}
 		} else if last-len(arg) < 3 && secretHeaders[normalizeKey(unquoteJSON(arg))] { // ["Cookie","sid=…"]

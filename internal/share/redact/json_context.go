@@ -62,7 +62,7 @@ func classesFromSiblings(s string, members []jsonMember) []Class {
 
 	classes := make([]Class, len(members))
 	if value >= 0 {
-		classes[value] = secretClass(normalizeKey(unquoteJSON(s[members[name].from:members[name].to])))
+		classes[value] = secretClass(unquoteJSON(s[members[name].from:members[name].to]))
 	}
 	if kind >= 0 && members[name].info.normalized == "name" {
 		classes[name] = entityClass(unquoteJSON(s[members[kind].from:members[kind].to]))

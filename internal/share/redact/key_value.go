@@ -137,7 +137,7 @@ func (r *Redactor) redactPairValue(class Class, key, v string, delimited bool, d
 			}
 			isEnglishWord := ambiguousSecretKeys[normalized] ||
 				strings.Contains(normalized, "token") && !strings.ContainsAny(key, "-_")
-			if isEnglishWord && !looksRandom(v) {
+			if isEnglishWord && (!looksRandom(v) || len(v) <= len("401")) { // redactLabeledSecrets reads the sentence
 				return v
 			}
 		}

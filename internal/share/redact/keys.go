@@ -2,6 +2,7 @@ package redact
 
 import (
 	"net/netip"
+	"slices"
 	"strings"
 )
 
@@ -32,16 +33,30 @@ func normalizeKey(key string) string {
 	return string(out)
 }
 
+// wordsOfKey returns the runs of letters in a field name, divided at its capitals and in lowercase.
+func wordsOfKey(key string) (words []string) {
+	for from, to := range runsOf(key, isLetter) {
+		for i := from + 1; i <= to; i++ {
+			if i == to || startsCamelCaseWord(key[:to], i) {
+				words = append(words, lowerASCII(key[from:i]))
+				from = i
+			}
+		}
+	}
+	return words
+}
+
 // harmlessKeys holds the fields whose values should not be private and may be needed for a diagnosis, such as source
 // locations, times, levels and versions.
 var harmlessKeys = newStringSet(`file func level time timestamp version goversion builddate revision
 	serverversion localversion remoteversion routerversion arch os eventtype namespace module pooltype logger caller
-	term index realtimetimestamp sourcerealtimetimestamp type entitytype priority transport useragentversion oid`)
+	term index realtimetimestamp sourcerealtimetimestamp type entitytype priority transport useragentversion oid
+	tz timezone`)
 
 // secretKeyWords holds the substrings that mark a field as a secret.
 var secretKeyWords = strings.Fields(`passw passphrase secret apikey accesskey privatekey authorization cookie
 	credential creds token bearer jwt recoverycode encryptionkey signingkey sharedkey accountkey sessionkey masterkey
-	privkey zitipwd contraseña passwort kennwort motdepasse senha wachtwoord lösenord hasło пароль 密码 密碼 パスワード
+	privkey authkey licensekey unsealkey recoverykey zitipwd contraseña passwort kennwort motdepasse senha wachtwoord lösenord hasło пароль 密码 密碼 パスワード
 	비밀번호`)
 
 // secretKeys holds the field names that mark a secret only as an exact match.
@@ -55,9 +70,15 @@ var metadataSuffixes = strings.Fields(`id type count name audience audiences exp
 	age valid error enabled required minutes seconds bucket used remaining kind algorithm alg version hint state len
 	attempts attempt changed failures errors usage source provider`)
 
-// secretClass returns Secret if a normalized key names a secret, and "" otherwise.
-func secretClass(key string) Class {
-	if secretKeys[key] || isSecretID(key) {
+// secretLastWords mark a field as a secret only as its last word, as in HSM_PIN and userPinValue but not "spin".
+var secretLastWords = newStringSet(`pin puk pass pw psk otp totp passcode userpin sopin dbpass storepass keypass`)
+
+// secretClass returns Secret if name is that of a field or variable for a secret, and "" otherwise.
+func secretClass(name string) Class {
+	words := slices.DeleteFunc(wordsOfKey(name), func(w string) bool { return w == "value" || w == "code" })
+	key := normalizeKey(name)
+	endsInSecret := len(words) > 0 && secretLastWords[words[len(words)-1]] && key != "proxypass"
+	if endsInSecret || secretKeys[key] || isSecretID(key) {
 		return Secret
 	}
 
@@ -142,7 +163,7 @@ func (r *Redactor) classOfUncached(key string) Class {
 	if at := strings.Index(key, "secret-"); at >= 0 && at+7 < len(key) && isDigit(key[at+7]) {
 		return "" // the key contains an alias
 	}
-	if class := secretClass(normalized); class != "" {
+	if class := secretClass(key); class != "" {
 		return class
 	}
 

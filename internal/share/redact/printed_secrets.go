@@ -22,16 +22,29 @@ const (
 	manifest                 // the members of data and stringData, and any text in base64
 )
 
+const (
+	// consumers are the programs that use a value, and print something else, such as the result of a login.
+	consumers = `openssl (?:x509|crl2pkcs7|pkcs7|req|verify|storeutl|dgst|md5|sha\d+|s_client)|step|keytool|certtool|` +
+		`cfssl|wc|\w*sum|md5|cmp|pbcopy|xclip|xsel|wl-copy|clip|read|ziti[\w-]*|zrok2?|curl|mysql|psql|chpasswd|` +
+		`(?:docker|podman|nerdctl|helm registry|oc|argocd|vault|gh auth) login|helm (?:install|upgrade)|` +
+		`kubectl (?:apply|create|replace)|keys(?:_unsorted)?|length`
+
+	// launchers are the commands that pass their input to the program after them. xargs -t also prints it.
+	launchers = `(?:sudo|env|timeout|xargs)(?: +(?:-[IJLPdnu] +\S+|-[^\stp-]+|--(?:no-|null|max-|replace)\S*|` +
+		`\w+=\S*|\d\w*))* +|(?:kubectl|oc) [^|;&]* -- +|(?:docker|podman)(?: compose)? exec(?: -\S+)* \S+ +|` +
+		`(?:ba)?sh -c ['"]`
+)
+
 var (
 	// readsSecretPattern matches a command that reads a Secret, from its program on. k is the usual alias of kubectl.
 	readsSecretPattern = newLazyRegexp(`(?:^|[\s/(\x60"'])(?:kubectl(?:\.exe)?|oc|kc?) (?:[^|;&]* )?` +
 		`(?:(?:get|extract) (?:[^|;&]* )?(?:[a-z]+,)*secrets?(?:[ /,]|$)|view-secret\b)`)
 
-	// hidesValuesPattern matches the rest of such a command if its output goes to a file, or to a program that prints
-	// something else, such as the details of a certificate.
-	hidesValuesPattern = newLazyRegexp(`^[^;&]*(?:\s1?>>? *[^\s&]|\| *(?:sudo )?(?:openssl (?:x509|crl2pkcs7|pkcs7|` +
-		`req|verify|storeutl|dgst|md5|sha\d+)|step|keytool|certtool|cfssl|wc|\w*sum|md5|pbcopy|xclip|clip|ziti|` +
-		`docker login|kubectl (?:apply|create|replace)|keys(?:_unsorted)?|length)\b)`)
+	// hidesValuesPattern matches the rest of such a command if its output goes to a file or to a consumer.
+	hidesValuesPattern = newLazyRegexp(`^[^;&]*(?:\s1?>>? *[^\s&]|\| *(?:` + launchers + `)*(?:\S*/)?(?:` + consumers +
+		`)(?:\.exe)?(?:[^\w./-]|$))`)
+	// showsValuesPattern matches what prints the values all the same.
+	showsValuesPattern = newLazyRegexp(`/dev/(?:tty|stdout|stderr|fd/)|--dry-run|\bstep base64`)
 
 	// These match a selection of values without their keys, of values with them, and of the whole Secret.
 	selectsValuePattern = newLazyRegexp(`\.data(?:\.[\w"'\\\[]|\[\\?["'])|(?:index|range) \.data\b|` +
@@ -163,8 +176,7 @@ func (p *printedSecrets) readCommand(command string) {
 	isPrinted := func(name string) bool {
 		return strings.Contains(command, "$"+name) || strings.Contains(command, "${"+name+"}")
 	}
-	if slices.ContainsFunc(p.variables, isPrinted) && printsPattern.get().MatchString(command) &&
-		!hidesValuesPattern.get().MatchString(command) {
+	if slices.ContainsFunc(p.variables, isPrinted) && printsPattern.get().MatchString(command) && !hidesValues(command) {
 		p.output = bareValues
 	}
 
@@ -186,10 +198,14 @@ func (p *printedSecrets) readCommand(command string) {
 	}
 }
 
+func hidesValues(command string) bool {
+	return hidesValuesPattern.get().MatchString(command) && !showsValuesPattern.get().MatchString(command)
+}
+
 // outputOf returns what a command that starts by reading a Secret prints.
 func outputOf(command string) secretOutput {
 	switch {
-	case hidesValuesPattern.get().MatchString(command):
+	case hidesValues(command):
 		return noValues
 	case strings.Contains(command, "custom-columns") && !strings.Contains(command, "base64"):
 		return manifest

@@ -34,7 +34,9 @@ func isScalar(v string) bool {
 
 	// 2026-11-22T19:32:09.475Z, 2026-11-22 19:32:09 +0000 UTC m=+0.01
 	if len(v) > 18 && len(v) < 64 && v[i+4] == '-' && v[i+7] == '-' {
-		return strings.Trim(v, "0123456789-:.+TZUCmMSE= ") == ""
+		rest := strings.Trim(v, "0123456789-:.+TZUCmMSE= ")
+		zone := strings.LastIndexByte(v, ' ') + 1
+		return rest == "" || isZoneOfTime(v, zone, len(v)) && strings.Trim(v[:zone], "0123456789-:.+ ") == ""
 	}
 	return isNumberTimeOrVersion(v, i)
 }

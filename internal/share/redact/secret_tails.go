@@ -148,7 +148,7 @@ func mayBeParameter(s string, i int) bool {
 
 //nolint:gosec // patterns, not credentials
 const (
-	passwordKey = `(?i:pass(?:w(?:or)?d|phrase)|pwd)`
+	passwordKey = `(?i:pass(?:w(?:or)?d|phrase|code)|pwd|psk)`
 	// passwordWords captures the words up to the end of the line, a comment or the next field.
 	passwordWords = `([^\s#(\[=:'"<|>$-][^\s=:]*(?: +[^\s#(\[=:-][^\s=:]*)*)(?:\s|$)`
 )
@@ -185,7 +185,7 @@ func (r *Redactor) redactPasswordWords(line string) string {
 	text := r.replaceMatches(line[start:], passwordSettingPattern, replace)
 	text = r.replaceMatches(text, passwordPromptPattern, replace)
 	return line[:start] + r.replaceMatches(text, passwordInTextPattern, func(words string) string {
-		if r.isProse(words) { // an error
+		if first, _, _ := strings.Cut(words, " "); r.continuesSentence(first) {
 			return words
 		}
 		return replace(words)
@@ -194,7 +194,8 @@ func (r *Redactor) redactPasswordWords(line string) string {
 
 // errorWords holds words that tell an error from a passphrase of common words.
 var errorWords = newStringSet(`is was must not no cannot unable invalid incorrect wrong missing required expired
-	mismatch empty unknown failed failure error denied refused rejected unauthorized unbound too retries`)
+	mismatch empty unknown failed failure error denied refused rejected unauthorized unbound too retries
+	timeout eof interrupt inappropriate malformed illegal unexpected unsupported insufficient forbidden corrupt fails`)
 
 // isErrorText reports whether words are all known, and one of them reports a failure.
 func (r *Redactor) isErrorText(words string) bool {

@@ -21,7 +21,7 @@ func endsInSecretName(line string) bool {
 		return false
 	}
 	followsColon := strings.Contains(before[max(0, start-3):], ":")
-	return followsColon && secretClass(normalizeKey(variable)) == Secret
+	return followsColon && secretClass(variable) == Secret
 }
 
 // redactVariableValue replaces the value in a line that follows the name of a secret variable.

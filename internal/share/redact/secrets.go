@@ -7,18 +7,6 @@ import (
 
 var awsKeyPattern = newLazyRegexp(`\b(?:AKIA|ASIA|ABIA|AROA|AIDA)[A-Z0-9]{16}\b`)
 
-// endOfNumber follows a number that is not the start of a time, a decimal or a word.
-const endOfNumber = `(?:[.:-]?(?:\s|$)|[,;)"'])`
-
-var (
-	// numericSecretPattern matches "PIN is 7319" and "MFA code 731 904".
-	numericSecretPattern = newLazyRegexp(`(?i)\b(?:pass(?:word|code|phrase)|pin|t?otp|mfa|2fa)(?: code)?` +
-		`(?: is| was)?:? (\d{3}[ .-]\d{3}|\d\d[ -]\d\d[ -]?\d\d|\d{4,})` + endOfNumber)
-
-	// numericTokenPattern matches "the token is 731904". A shorter number after these words is a count.
-	numericTokenPattern = newLazyRegexp(`(?i)\b(?:secret|token|api[ _-]?key)(?: is| was)? (\d{6,})` + endOfNumber)
-)
-
 // agentPIDPattern matches a command whose -p selects a process: ziti agent stack -p 1234.
 var agentPIDPattern = newLazyRegexp(`\bziti agent [a-z -]*[a-z] -p \d+(?:\s|$)`)
 
@@ -31,10 +19,9 @@ func selectsProcess(s string) bool {
 type secretCondition uint8
 
 const (
-	alwaysSecret   secretCondition = iota // the pattern is sufficient
-	ifRandom                              // the match looks random
-	ifNotProse                            // the match does not consist of common words
-	ifAlphanumeric                        // like ifNotProse, and the match has both letters and digits
+	alwaysSecret secretCondition = iota // the pattern is sufficient
+	ifRandom                            // the match looks random
+	ifNotProse                          // the match does not consist of common words
 )
 
 // secretPattern describes one form of secret.
@@ -46,14 +33,8 @@ type secretPattern struct {
 
 // Fragments of secretPatterns. Tabs and quotes may be escaped any number of times, as in logrus text.
 const (
-	blankFragment     = `(?:[ \t]|\\+t)`
 	separatorFragment = `(?:[ \t:=]|\\+t)`
 	openingFragment   = `(?:[\[(]|\\*['"])`
-	// labelEndFragment follows a word such as "password".
-	labelEndFragment = `\b` + blankFragment + `*(?:is|was|of|=|:|->)?` + blankFragment + `*`
-	// enclosedFragment captures a word in brackets or quotes, and quotedFragment several words in quotes.
-	enclosedFragment = openingFragment + `((?:[^\s'"\])\\]|\\+[^\s'"\\]){3,})(?:[\])]|\\*['"])`
-	quotedFragment   = `(?:\\*"([^"\n\\= ][^"\n\\=]{2,80})\\*"|'([^'\n\\= ][^'\n\\=]{2,80})')`
 )
 
 // secretPatterns match secrets that are recognizable by their form or by the surrounding words. A pattern is tried only
@@ -102,7 +83,7 @@ var secretPatterns = []secretPattern{
 		`(?i)\b(?:mysql|psql)\b[^\n]*? -p[ =]?['"]?(\d*[^\s'"\d][^\s'"]{2,}|\d+[^\s'"\d;][^\s'"]*|\d{6,})`)},
 	// --password …, --client-secret=…, --basic-auth 'bob:two words'
 	{"--", alwaysSecret, newLazyRegexp(
-		`(?i)--(?:(?:[a-z]+-)*(?:pass(?:word|phrase)|pwd|secret|token)|pass|jwt|basic-auth|api-key)[ =]+` +
+		`(?i)--(?:(?:[a-z]+-)*(?:pass(?:word|phrase|code)?|pwd|pin|puk|psk|t?otp|secret|token)|jwt|basic-auth|api-key)[ =]+` +
 			`(?:\\*"([^"\\\n]+)\\*"|'([^'\n]+)'|\\*['"]?((?:[^\s'",\]\\-]|-[^\s'",\]-]|\\[^\s"])[^\s'",\]]+))`)},
 	// "session token 0c7f0d3e-… not found", "with api key abc123…"
 	{"token", ifRandom, newLazyRegexp(
@@ -111,17 +92,9 @@ var secretPatterns = []secretPattern{
 	{"key", ifRandom, newLazyRegexp(
 		`(?i)(?:\b|_)(?:api|access|private|secret|shared|signing|encryption|session|account)[ _-]?key\b` +
 			separatorFragment + `*(?:is |was )?` + openingFragment + `*([A-Za-z0-9+/=_.~\-]{12,})`)},
-	{"passw", ifNotProse, newLazyRegexp(`(?i)\bpassw(?:or)?d` + labelEndFragment + enclosedFragment)},
-	{"secret", ifNotProse, newLazyRegexp(`(?i)\bsecret` + labelEndFragment + enclosedFragment)},
-	{"passw", ifNotProse, newLazyRegexp(
-		`(?i)\bpassw(?:or)?d (?:is|was|of)` + blankFragment + `+((?:[^\s'"\]),;\\]|\\+[^\s'"\\]){4,})`)},
-	{"pass", ifAlphanumeric, newLazyRegexp(
-		`(?i)\bpass(?:w(?:or)?d|phrase|code)` + blankFragment + `+((?:[^\s'"\]),;:=\\]|\\+[^\s'"\\]){5,})`)},
 	// {Name:ZITI_PWD Value:…}, an environment variable printed by Go
 	{"value:", alwaysSecret, newLazyRegexp(
 		`(?i)\bname:[\w.\-]*(?:pwd|passw|secret|token|key)[\w.\-]* +value:([^\s}\]]+)`)},
-	{"pass", ifNotProse, newLazyRegexp(`(?i)\bpass(?:word|wd|phrase)` + labelEndFragment + quotedFragment)},
-	{"secret", ifNotProse, newLazyRegexp(`(?i)\bsecret` + labelEndFragment + quotedFragment)},
 	{"secret", ifRandom, newLazyRegexp(
 		`(?i)\bsecret` + separatorFragment + `+(?:is |was )?([A-Za-z0-9+/=_.~\-]{16,})`)},
 	{"code", alwaysSecret, newLazyRegexp(`(?i)\b(?:recovery|backup)[ _-]?codes?\b[^\[\n]{0,12}\[([^\]\n]{4,})\]`)},
@@ -129,6 +102,7 @@ var secretPatterns = []secretPattern{
 	{"code=", alwaysSecret, newLazyRegexp(`[?&]code=([\w\-./~%]{8,})`)},
 	// openssl pkcs12 -passout pass:PASSWORD
 	{"pass:", alwaysSecret, newLazyRegexp(`-(?:pass(?:in|out|word)?|secret)[ =]+['"]?pass:([^\s'"]+)`)},
+	{"pass ", alwaysSecret, newLazyRegexp(` -(?:src|dest)?(?:store|key)pass +['"]?([^\s'"]+)`)}, // keytool
 	// curl -u admin:…
 	{"-u", alwaysSecret, newLazyRegexp(`(?:^|\s)(?:-u|--user|--proxy-user)[ =]?['"]?[^\s:'"]+:([^\s'"]+)`)},
 	// <password>…</password>, <add key="password" value="…"/>
@@ -141,14 +115,6 @@ var secretPatterns = []secretPattern{
 	{"code", ifRandom, newLazyRegexp(
 		`(?i)\b(?:mfa|totp|otp|verification|recovery|one.time)[ _-]?codes?\b[ :=]*(?:is |was )?[\[('"]*` +
 			`([A-Za-z0-9]{6,12})\b`)},
-	{"pass", alwaysSecret, numericSecretPattern},
-	{"pin ", alwaysSecret, numericSecretPattern},
-	{"otp", alwaysSecret, numericSecretPattern},
-	{"mfa", alwaysSecret, numericSecretPattern},
-	{"2fa", alwaysSecret, numericSecretPattern},
-	{"secret ", alwaysSecret, numericTokenPattern},
-	{"token ", alwaysSecret, numericTokenPattern},
-	{"key ", alwaysSecret, numericTokenPattern},
 }
 
 // secretKeywords returns the filter for the keywords of secretPatterns.
@@ -198,8 +164,6 @@ func (r *Redactor) meetsCondition(condition secretCondition, v string) bool {
 		return looksRandom(v)
 	case ifNotProse:
 		return !r.isProse(v)
-	case ifAlphanumeric:
-		return hasDigitAndNonNumeric(v) && !r.isProse(v)
 	}
 	return true
 }
@@ -218,11 +182,6 @@ func (r *Redactor) isProse(v string) bool {
 		}
 	}
 	return true
-}
-
-// hasDigitAndNonNumeric reports whether v contains a digit but is not just a number, time or percentage.
-func hasDigitAndNonNumeric(v string) bool {
-	return strings.ContainsAny(v, "0123456789") && strings.Trim(v, "0123456789.:-%") != ""
 }
 
 // looksRandom reports whether v resembles a random token: it has several digits, or a mix of upper and lower case.

@@ -9,6 +9,7 @@ var (
 	technicalWordPattern = newLazyRegexp(`^(?:` + strings.Join([]string{
 		`\d{1,12}(?:\.\d+)?(?:st|nd|rd|th|[kKMGTP]i?[Bb]?|[kKMG]bps|[kKMG]bit|[kM]?pps|[MG]Hz)`, // 256Mi
 		`(?:\d{1,4}[ywdhms])+`,           // 2d3h4m
+		`(?:GMT|UTC)[+-]\d{1,4}`,         // a zone
 		`x?[0-9a-f]{2}|[0-9A-F]{2}`,      // a byte
 		`javax?(?:\.[a-z]+)+\.[A-Za-z]+`, // java.net.ConnectException
 		// v1.30.2+k3s1, 5.14.0-427.el9.x86_64

@@ -54,7 +54,7 @@ func (r *Redactor) redactTooDeep(s string, depth int) string {
 
 // redactByPattern replaces the values in s that match a pattern of the current mode, and those that are already known.
 func (r *Redactor) redactByPattern(s string) string {
-	s = r.redactSecrets(s)
+	s = r.redactLabeledSecrets(r.redactSecrets(s))
 	if r.mode >= Standard {
 		s = r.redactWindowsAccounts(s)
 		s = r.redactAddresses(s, false)

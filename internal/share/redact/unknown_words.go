@@ -31,7 +31,7 @@ func (r *Redactor) redactWords(s string, isTechnical func(s string, from, to int
 		stays := r.mode < Strict && (r.isKeptID(s[:from], word) || r.isKeptByUser(s, from, to) ||
 			isMonthOfLine(s, from, to) || isPublic() && !r.hasNameWord(word))
 		switch {
-		case stays:
+		case stays, isZoneOfTime(s, from, to):
 		case isGeneratedID(word) && endsInSecretID(s[:from]): // even if another line has it as an ID
 			sp.replace(from, to, r.replaceValue(Secret, word))
 		default:
@@ -126,7 +126,7 @@ func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 // a user may have named.
 func trimWord(s string, from, to int) (start, end int) {
 	word := strings.TrimLeftFunc(s[from:to], isNonASCIISymbol)
-	if byteAt(s, from-1) == '*' { // a wildcard name
+	if before := byteAt(s, from-1); before == '*' || before == ']' { // a wildcard name, or ports[0].name
 		word = strings.TrimPrefix(word, ".")
 	}
 	start = to - len(word)

@@ -66,7 +66,7 @@ func TestSecrets_UnquotedPasswords(t *testing.T) {
 		"ZITI_PWD overridden: admin":                             "ZITI_PWD overridden: secret-1",
 		`{"log":"ZITI_PWD overridden: a b\n","stream":"stdout"}`: `{"log":"ZITI_PWD overridden: secret-1\n","stream":"stdout"}`,
 		`level=info msg="ZITI_PWD overridden: a b" error=EOF`:    `level=info msg="ZITI_PWD overridden: secret-1" error=EOF`,
-		"Set password for 'admin' [k#4x!Q]: open it":             "Set password for 'admin' [secret-1]: secret-2",
+		"Set password for 'admin' [k#4x!Q]: open it":             "Set password for 'admin' [secret-2]: secret-1",
 		"Set password for 'admin' [k#4x!Q]: ":                    "Set password for 'admin' [secret-1]: ",
 		"  password: quokka in the garden # new":                 "  password: secret-1 secret-2 # new",
 		"DB_PASSWORD=quokka in the garden":                       "DB_PASSWORD=secret-1 secret-2",

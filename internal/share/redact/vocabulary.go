@@ -80,10 +80,10 @@ func isLikeShortName(word string) bool {
 	return len(word) <= maxBytes && (lettersEnd(word, 0) == len(word) || strings.ContainsAny(word, "-_"))
 }
 
-// hasOnlyParts reports whether word consists of the given parts, joined by dashes and underscores.
+// hasOnlyParts reports whether word consists of the given parts, joined by dashes, underscores and slashes.
 func hasOnlyParts(word string, parts map[string]bool) bool {
 	found := false
-	for part := range strings.FieldsFuncSeq(word, func(c rune) bool { return c == '-' || c == '_' }) {
+	for part := range strings.FieldsFuncSeq(word, func(c rune) bool { return c == '-' || c == '_' || c == '/' }) {
 		if !parts[part] {
 			return false
 		}
@@ -92,8 +92,22 @@ func hasOnlyParts(word string, parts map[string]bool) bool {
 	return found
 }
 
+// windowsZonePattern matches a text that starts within the name that Windows has for a zone.
+var windowsZonePattern = newLazyRegexp(`^(?:[A-Z][a-z]+ )?(?:Standard|Daylight|Summer) Time\b`)
+
+// zoneOfTimePattern matches a text that ends in a zone after a time of day, or in parentheses as timedatectl has it.
+var zoneOfTimePattern = newLazyRegexp(`\d:\d\d(?:\.\d+)? (?:[AP]M |[+-]\d{4} )?[A-Z]{3,4}$|\([A-Z]{3,4}$`)
+
+// isZoneOfTime reports whether s[from:to] is the zone of a time, which means little without it.
+func isZoneOfTime(s string, from, to int) bool {
+	return vocabulary()["exact"][s[from:to]] && zoneOfTimePattern.get().MatchString(s[max(0, from-maxTermBytes):to])
+}
+
 // isInZoneName reports whether s[from:to] is a part of the name of a time zone, such as Europe/Berlin.
 func isInZoneName(s string, from, to int) bool {
+	if isUpper(s[from]) && windowsZonePattern.get().MatchString(s[from:min(len(s), to+len(" Standard Time."))]) {
+		return true
+	}
 	if byteAt(s, from-1) != '/' && byteAt(s, to) != '/' {
 		return false
 	}

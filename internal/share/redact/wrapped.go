@@ -61,7 +61,7 @@ func (s *Stream) findWrappedSecret(line string) *wrappedSecret {
 // isBareSecretKey reports whether a line without margins is the key of a secret and nothing else, as in "password:".
 func isBareSecretKey(text string) bool {
 	key, ok := strings.CutSuffix(text, ":")
-	return ok && key != "" && tokenEnd(key) == len(key) && secretClass(normalizeKey(key)) == Secret
+	return ok && key != "" && tokenEnd(key) == len(key) && secretClass(key) == Secret
 }
 
 // unitMessagePattern matches what systemd says about a unit. Any other sentence could be a passphrase.
