@@ -165,11 +165,6 @@ func (e *env) printRedactionSummary(r *redact.Redactor) {
 		fmt.Fprintf(e.err, "Kept names of controllers and routers: %s\n", e.listKept(review.Nodes))
 		fmt.Fprintln(e.err, "  To replace them, use --level strict.")
 	}
-	if len(review.Left) > 0 {
-		fmt.Fprintf(e.err, "Kept words that may be names: %s\n", e.listKept(review.Left))
-		fmt.Fprintln(e.err,
-			`  To replace them, use --level strict or list them under "names" in a --redact-config file.`)
-	}
 }
 
 // listKept formats the words that redaction kept. Only --verbose lists all of them.

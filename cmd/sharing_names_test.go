@@ -114,6 +114,34 @@ func TestSharing_NoWordOfANameInAnyOutput(t *testing.T) {
 	}
 }
 
+func TestSharing_NameThatIsAWord(t *testing.T) {
+	t.Parallel()
+	const line = "(812)[2026-10-06T09:%02d:00.000Z]   ERROR ziti-sdk:connect.c:1098 connect_reply_cb() " +
+		"conn[1.%[1]d/aB3dE5fG/Connecting](%s) failed to connect, reason=service 4kQm7TzWb2Xc9LpRv1NsYd has no terminators\n"
+	report := func(name, level string) string {
+		var log string
+		for minute := range 12 {
+			log += fmt.Sprintf(line, minute, name)
+		}
+		out, _, _ := zlog(t, log, "report", "--level", level)
+		out, _, _ = strings.Cut(out, "\nstdin: ") // its size
+		return out
+	}
+
+	for _, level := range []string{"standard", "strict"} {
+		want := report("quokka", level)
+		if !strings.Contains(want, "service-1 has no terminators") {
+			t.Fatalf("no finding:\n%s", want)
+		}
+		// The report has the last three as words of its own too.
+		for _, name := range testscope.Sample(t, []string{"backup", "db", "test", "edge", "config", "policy"}, 3) {
+			if got := report(name, level); got != want {
+				t.Errorf("at %s, the service %q gives:\n%s\nwant:\n%s", level, name, got, want)
+			}
+		}
+	}
+}
+
 func TestBundle_ListsKeptNodeNames(t *testing.T) {
 	t.Parallel()
 	dir := failingDials(&nameGenerator{Rand: rand.New(rand.NewPCG(1, 1))}, 0).write(t)

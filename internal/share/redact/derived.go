@@ -38,16 +38,21 @@ func (r *Redactor) redactDerivedNames(s string) string {
 	})
 }
 
-// fragmentsOf returns the words that redaction removes from the evidence of d, and their beginnings up to any dash.
-func (r *Redactor) fragmentsOf(d *diagnosis.Diagnosis) map[string]bool {
+// fragmentsOf returns the words that redaction removes from the evidence of d, and their beginnings up to any dash. It
+// also returns what is left of the evidence.
+func (r *Redactor) fragmentsOf(d *diagnosis.Diagnosis) (fragments map[string]bool, left string) {
 	if r.mode < Standard {
-		return nil
+		return nil, ""
 	}
 
-	fragments := map[string]bool{}
+	fragments = map[string]bool{}
 	for _, e := range d.Evidence {
+		text := r.redactClipped(e.Text)
+		if !isSummary(&e) {
+			left += text + "\n"
+		}
 		kept := map[string]bool{}
-		for _, word := range fragmentPattern.get().FindAllString(r.redactClipped(e.Text), -1) {
+		for _, word := range fragmentPattern.get().FindAllString(text, -1) {
 			kept[word] = true
 		}
 
@@ -62,8 +67,11 @@ func (r *Redactor) fragmentsOf(d *diagnosis.Diagnosis) map[string]bool {
 			}
 		}
 	}
-	return fragments
+	return fragments, left
 }
+
+// isSummary reports whether zlog wrote the text of e, from a list or a configuration.
+func isSummary(e *diagnosis.Evidence) bool { return strings.HasPrefix(e.Signature, "evidence:") }
 
 // maxLabelBytes is the length of the longest name in DNS and Kubernetes.
 const maxLabelBytes = 253

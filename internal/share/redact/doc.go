@@ -17,14 +17,14 @@
 //   - Aliases: alias.go, alias_table.go, restore.go.
 //   - Logs, line by line: stream.go, batch.go, line.go, line_context.go, long_lines.go, wrapped.go,
 //     envelopes.go.
-//   - Results: result.go, own_words.go, derived.go.
+//   - Results: result.go, own_words.go, word_names.go, derived.go.
 //   - Records and their fields: json.go, json_*.go, text_record.go, key_value.go, keys.go.
 //   - Known messages: message.go, statement.go.
 //   - Free text: text.go, phrases.go, unknown_words.go, technical_words.go, vocabulary.go, source_locations.go.
 //   - Terminal sessions: terminal.go, arguments.go, continued_commands.go, printed_secrets.go.
 //   - Encodings: encoded.go, hex_escapes.go, html_quotes.go, url_path.go.
-//   - Secrets: secrets.go, secrets_first.go, secret_commands.go, secret_variables.go, passwords.go.
-//   - Other kinds of value: private_values.go, public_values.go, names.go, addresses.go, domains.go, mac_addresses.go,
-//     numbers.go, field_numbers.go, pods.go, chart_pods.go, windows_accounts.go.
+//   - Secrets: secrets.go, labeled_secrets.go, secrets_first.go, secret_commands.go, secret_variables.go, passwords.go.
+//   - Other kinds of value: private_values.go, public_values.go, names.go, addresses.go, ipv4.go, domains.go,
+//     mac_addresses.go, numbers.go, field_numbers.go, pods.go, chart_pods.go, windows_accounts.go.
 //   - Speed: cache.go, prefilter.go, keyword_filter.go, pair_set.go, lazy_regexp.go, splicer.go, ascii.go.
 package redact

@@ -2,7 +2,6 @@ package redact
 
 import (
 	"slices"
-	"strings"
 
 	"zlog/internal/data/diagnosis"
 )
@@ -39,10 +38,7 @@ func (r *Redactor) DeclareEntities(entities []diagnosis.Entity) {
 				r.knownIDs[v] = true
 				continue // only strict mode hides generated IDs
 			}
-			numbered := class == Router && !entity.Logged && strings.ContainsAny(v, "0123456789") // er2
-			if numbered || !r.onlyCommonWords(v) {
-				r.Declare(class, v)
-			}
+			r.Declare(class, v)
 		}
 
 		if entity.Paired {
@@ -74,7 +70,7 @@ func (r *Redactor) DeclareAffected(res *diagnosis.Result) {
 	declare := func(c Class, names []string) {
 		for _, name := range names {
 			isNode := slices.ContainsFunc(res.Nodes, func(n diagnosis.Node) bool { return n.Name == name })
-			if !isNode && !isGeneratedID(name) && !r.isCommonText(name) {
+			if !isNode && !isGeneratedID(name) {
 				r.Declare(c, name)
 			}
 		}

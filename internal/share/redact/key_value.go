@@ -154,7 +154,7 @@ func (r *Redactor) redactPairValue(class Class, key, v string, delimited bool, d
 			break
 		}
 		if r.isProseWord(strings.ToLower(v)) || strings.Contains(v, "(") {
-			return v
+			return r.redactWordName(v)
 		}
 	}
 	return r.redactField(key, class, v, depth)

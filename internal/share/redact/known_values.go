@@ -111,7 +111,7 @@ func (r *Redactor) redactKnownValues(s string) string {
 	if r.mode < Standard && !r.plain { // all others are exempt
 		return r.redactIndexed(&r.secretIndex, s)
 	}
-	return r.redactIndexed(&r.knownIndex, s)
+	return r.redactMarkedWordNames(r.redactIndexed(&r.knownIndex, s))
 }
 
 // redactIndexed replaces the whole-word occurrences in s of the values in index.

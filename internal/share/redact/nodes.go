@@ -28,9 +28,7 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 		r.avoidAlias(n.Name)
 		r.knownIDs[n.ID] = true
 		r.knownIDs[n.ClusterID] = true
-		if r.mode >= Strict && r.isChosenWord(&n) {
-			r.wordNodes[n.Name] = !n.Unnamed // else its mark shows where a sentence has it
-		}
+		r.namedNodes[n.Name] = !n.Unnamed && !n.Nameless && !r.isNamedByRole(&n)
 		if !isServer(&n) {
 			continue
 		}
@@ -64,7 +62,8 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 		ofServer := s.Evidence && !evidence.Kind(s.Format).IsClientState() && !evidence.Kind(s.Format).IsUnused()
 		namesOnlyServer := ofServer && !r.hasNameWord(stem)
 		isPublic := namesOnlyServer || r.isCommonText(stem)
-		if isPublic && r.aliases.find(stem) == nil {
+		mayBeIdentity := !s.Evidence && r.namedNodes[stem] && r.isCommonWord(stem) // if so, a line says it
+		if isPublic && !mayBeIdentity && r.aliases.find(stem) == nil {
 			r.KeepNodeNames(stem)
 		}
 
@@ -76,53 +75,23 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 	}
 }
 
+// isNamedByRole reports whether the name of n is one of zlog's words for a kind of thing, such as "router".
+func (r *Redactor) isNamedByRole(n *diagnosis.Node) bool {
+	name := lowerASCII(n.Name)
+	return r.classes[Class(name)] || isProgramName(name) || keywordClasses[name] != "" && diagnosis.SaysRole(name, n.Kind)
+}
+
 // isChosenWord reports whether the name of n is a common word, such as "backup", that says nothing about its role or
-// its log. The search for known values skips such a name.
+// its log.
 func (r *Redactor) isChosenWord(n *diagnosis.Node) bool {
 	name := lowerASCII(n.Name)
-	isRole := r.classes[Class(name)] || keywordClasses[name] != "" || isProgramName(name)
-	return r.isCommonWord(name) && !isRole && (!logWords[name] || n.ID == n.Name)
+	return r.isCommonWord(name) && !r.isNamedByRole(n) && !logWords[name] && !diagnosis.SaysRole(name, n.Kind)
 }
 
-// logWords holds the usual names of logs, which are also words in zlog's sentences.
+// logWords holds the usual names of logs.
 var logWords = newStringSet(`a log logs journal stdin stdout stderr output error errors debug console terminal cli
 	status events system kernel docker container app application sdk tunnel edge raft cluster leader follower member
-	before after first second old new`)
-
-// determiners precede a noun, but not a name. The last is that of a possessive.
-var determiners = newStringSet(`a an the its their no this each every another s`)
-
-// redactWordNodes replaces the unmarked names of wordNodes in s, a sentence of a result. It keeps such a word after a
-// determiner, and where a rule has it between the same words.
-func (r *Redactor) redactWordNodes(s string) string {
-	if len(r.wordNodes) == 0 {
-		return s
-	}
-
-	sp := splicer{src: s}
-	for _, m := range derivedNamePattern.findAll(s) {
-		from, to := m[0], m[1]
-		isUnmarked, isNode := r.wordNodes[s[from:to]]
-		hasNoMarks := r.ownText == diagnosis.LogText || r.ownText == diagnosis.CommandText
-		if !isNode || !isUnmarked && !hasNoMarks {
-			continue
-		}
-
-		start, end := previousWordStart(s, from), min(len(s), to+1)
-		if byteAt(s, to) == ' ' {
-			end = nextWordEnd(s, to)
-		}
-		previous := strings.ToLower(strings.TrimSpace(s[start:from]))
-		isOwn := determiners[previous] || previous != "" && r.ruleSentences.contains(s[start:end])
-		if r.ownText == diagnosis.CommandText {
-			isOwn = r.isWordOfCommand(s, from, to)
-		}
-		if !isOwn {
-			sp.replace(from, to, r.replaceValue(Node, s[from:to]))
-		}
-	}
-	return sp.finish()
-}
+	before after first second old new laptop desktop pc server host linux windows mac macos`)
 
 func isServer(n *diagnosis.Node) bool {
 	return n.Kind == diagnosis.Controller || n.Kind == diagnosis.Router
@@ -141,13 +110,12 @@ func (r *Redactor) declareNode(n *diagnosis.Node, dir string, serverStems map[st
 	if !hasRole {
 		class = Node
 	}
-	if name := nameWithoutPath(n); !r.isGenericName(name, hasRole) && !serverStems[name] {
+	name := nameWithoutPath(n)
+	if (!r.isGenericName(name, hasRole) || hasRole && r.isChosenWord(n)) && !serverStems[name] {
 		r.Declare(class, name)
 		if v := r.aliases.find(name); v != nil && hasRole { // before the many identities that only a field names
 			r.aliases.reserveNumber(v)
 		}
-	} else if hasRole && r.isCommonWord(name) && !r.classes[Class(name)] && !isProgramName(name) {
-		r.wordNames = append(r.wordNames, name)
 	}
 
 	for _, source := range n.Sources {
@@ -259,7 +227,7 @@ func (r *Redactor) RedactFileName(name string) string {
 // it in messages, where the name of a file such as notes.txt is an ordinary word.
 func (r *Redactor) redactPrivateStem(stem string) string {
 	if !r.privateStems[stem] || r.isExempt(Name, stem) {
-		return stem
+		return r.redactWordName(stem)
 	}
 	return r.aliases.aliasFor(Name, stem) + r.keptSuffix(r.aliases.findOrInsert(Name, abbreviate(stem)))
 }

@@ -57,9 +57,12 @@ func (r *Redactor) redactOwnText(s string, kind diagnosis.TextKind) string {
 	case diagnosis.RuleText:
 		s = r.RedactKnown(s)
 	default:
-		s = dropRepeatedKinds(r.redactLearnedWords(r.searchProse(s, kind)))
+		s = r.redactLearnedWords(r.searchProse(s, kind))
 	}
-	s = r.redactWordNodes(r.redactFragments(s))
+	s = r.redactWordNames(r.redactFragments(s))
+	if kind == diagnosis.ProseText || kind == diagnosis.QuotingText {
+		s = dropRepeatedKinds(s)
+	}
 	if !strings.Contains(s, "secret-") { // zlog's own commands have ampersands and quotes too
 		return s
 	}

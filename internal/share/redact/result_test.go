@@ -203,11 +203,11 @@ func TestAliases_EveryClientIsAnIdentity(t *testing.T) {
 	r.DeclareNodes(res, "")
 	r.DeclareAffected(res)
 	got := r.RedactText("nb-olga, nb-ines") + " " + r.RedactText("ziti-sdk-c[0]@nb-uwe")
-	if want := "identity-2, identity-1 ziti-sdk-c[0]@identity-3"; got != want {
+	if want := "identity-3, identity-2 ziti-sdk-c[0]@identity-4"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	if left := r.Review().Left; len(left) != 1 || left[0] != "monitor" {
-		t.Errorf("the kept words are %v, want monitor", left)
+	if got := r.RedactFileName("monitor.log"); got != "identity-1.log" {
+		t.Errorf("the log of a client that is named by a word became %s", got)
 	}
 }
 
