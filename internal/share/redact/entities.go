@@ -2,6 +2,7 @@ package redact
 
 import (
 	"slices"
+	"strings"
 
 	"zlog/internal/data/diagnosis"
 )
@@ -38,7 +39,9 @@ func (r *Redactor) DeclareEntities(entities []diagnosis.Entity) {
 				r.knownIDs[v] = true
 				continue // only strict mode hides generated IDs
 			}
-			r.Declare(class, v)
+			if !r.onlyCommonWords(v) || !entity.Logged && !r.isProgram(v) {
+				r.Declare(class, v)
+			}
 		}
 
 		if entity.Paired {
@@ -70,7 +73,7 @@ func (r *Redactor) DeclareAffected(res *diagnosis.Result) {
 	declare := func(c Class, names []string) {
 		for _, name := range names {
 			isNode := slices.ContainsFunc(res.Nodes, func(n diagnosis.Node) bool { return n.Name == name })
-			if !isNode && !isGeneratedID(name) {
+			if !isNode && !isGeneratedID(name) && !r.isProgram(name) {
 				r.Declare(c, name)
 			}
 		}
@@ -85,6 +88,11 @@ func (r *Redactor) DeclareAffected(res *diagnosis.Result) {
 			declare(Service, d.Impact.Services)
 		}
 	}
+}
+
+// isProgram reports whether an entity is merely named after its program, as ziti-router is but ziti-router2 is not.
+func (r *Redactor) isProgram(name string) bool {
+	return isProgramName(name) && r.onlyCommonWords(name) && !strings.ContainsAny(name, "0123456789")
 }
 
 // linkAliases gives each ID the alias of its name if that name is private, and otherwise a router's ID that name.

@@ -18,6 +18,10 @@ func (r *Redactor) findWordName(text string) *aliasEntry {
 	if v == nil || v.searchable || v.text != text || isDigits(text) || r.isExempt(v.class, text) {
 		return nil
 	}
+	if isWord := len(text) < minSearchBytes || r.isCommonWord(text); !isWord || isProgramName(text) {
+		return nil
+	}
+
 	_, isNode := r.namedNodes[text]
 	if !isNode && !v.class.isChosenName() && v.class != Router && v.class != Node {
 		return nil
