@@ -20,10 +20,11 @@ var (
 	durationWords = newStringSet(`time timestamp timespan timeout timeouts interval duration delay latency lifetime
 		elapsed uptime threshold silence backoff since ttl age grace period remaining took wait waited rtt lag skew`)
 	measureWords = newStringSet(`ns nanos us ms millis sec secs seconds size bytes length len limit offset count total
-		usage rx tx index idx term seq sequence cost rate mean min max stddev variance p version sum avg average median`)
+		usage rx tx index idx term seq sequence cost rate mean min max stddev variance p version sum avg average
+		median`)
 
 	// identifierWords end the key of a number that is no duration, whatever its other words.
-	identifierWords = newStringSet(`id ids number no code key token phone user account card lat lon latitude longitude`)
+	identifierWords = newStringSet(`id ids number code key token phone user account card lat lon latitude longitude`)
 )
 
 // redactFieldNumbers replaces the identifying numbers in the unknown fields of line, whatever its format. A number in
@@ -120,5 +121,6 @@ func isMeasureKey(key, line string) bool {
 	if len(words) == 0 || identifierWords[words[len(words)-1]] {
 		return false
 	}
-	return measureWords[words[len(words)-1]] || slices.ContainsFunc(words, func(w string) bool { return durationWords[w] })
+	isDuration := slices.ContainsFunc(words, func(w string) bool { return durationWords[w] })
+	return isDuration || measureWords[words[len(words)-1]]
 }

@@ -56,8 +56,8 @@ var harmlessKeys = newStringSet(`file func level time timestamp version goversio
 // secretKeyWords holds the substrings that mark a field as a secret.
 var secretKeyWords = strings.Fields(`passw passphrase secret apikey accesskey privatekey authorization cookie
 	credential creds token bearer jwt recoverycode encryptionkey signingkey sharedkey accountkey sessionkey masterkey
-	privkey authkey licensekey unsealkey recoverykey zitipwd contraseña passwort kennwort motdepasse senha wachtwoord lösenord hasło пароль 密码 密碼 パスワード
-	비밀번호`)
+	privkey authkey licensekey unsealkey recoverykey zitipwd
+	contraseña passwort kennwort motdepasse senha wachtwoord lösenord hasło пароль 密码 密碼 パスワード 비밀번호`)
 
 // secretKeys holds the field names that mark a secret only as an exact match.
 var secretKeys = newStringSet(`pwd pass otp totp sig signature xamzsignature auth pin seed salt nonce ztsession

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"zlog/internal/base/generic"
 )
 
 // What follows a word such as "password" is its value, however ordinary, unless it continues a sentence:
@@ -11,24 +13,15 @@ import (
 //	Generated password for user reports: blue monday morning       password is incorrect
 //	PIN changed to 731                                             failed to read password: connection reset
 
-// secretLabel is a word that announces a secret.
-type secretLabel struct {
-	word string
-	// isTopic is set if errors often speak of such a thing, as they do of an expired token or a Kubernetes Secret.
-	isTopic bool
-}
-
 var (
-	secretLabels = []secretLabel{
-		{"password", false}, {"passwd", false}, {"phrase", false}, {"passcode", false}, {"pin", false}, {"puk", false},
-		{"psk", false}, {"otp", false}, {"mfa", false}, {"2fa", false}, {"secret", true}, {"token", true}, {"key", true},
-	}
+	// secretLabels holds the last words of the labels.
+	secretLabels        = strings.Fields(`password passwd phrase passcode pin puk psk otp mfa 2fa secret token key`)
 	secretLabelKeywords = sync.OnceValue(func() *keywordFilter {
-		return newKeywordFilter(secretLabels, func(l secretLabel) string { return l.word })
+		return newKeywordFilter(secretLabels, func(label string) string { return label })
 	})
 
-	// labelStartPattern matches a text, in lowercase, that ends in a whole label.
-	labelStartPattern = newLazyRegexp(`(?:passw(?:or)?d|pass ?(?:phrase|code)|secret|token|(?:seed|recovery) phrase|` +
+	// labelPattern matches a text, in lowercase, that ends in a whole label.
+	labelPattern = newLazyRegexp(`(?:passw(?:or)?d|pass ?(?:phrase|code)|secret|token|(?:seed|recovery) phrase|` +
 		`(?:^|[^a-z]|\\[nt])(?:pin|puk|psk|t?otp|mfa|2fa|(?:api|access|shared|license|encryption)[ _-]?key))$`)
 
 	// connectorPattern matches what stands between a label and its value, and captures the colon or verb in it.
@@ -45,21 +38,25 @@ var (
 	// failedActionPattern matches such a text if the colon after it introduces the cause of an error.
 	failedActionPattern = newLazyRegexp(`(?:(?:failed|failure|unable) to|could ?n[o']t|can ?n?[o']t|\berror \w+ing|` +
 		`(?:^|: )(?:read|gett|load|pars|check|verify|validat|refresh|fetch)ing) [^:,]*$`)
+	// usedPattern matches such a text if its value may follow without a colon or a verb.
+	usedPattern = newLazyRegexp(`\b(?:(?:with|using)(?: the)?|user(?:name)?:? (?:[^ao\s]\S*|\S{4,})(?: and)?) [a-z]+$`)
 	// kubernetesVerbPattern matches what follows the quoted name of a Kubernetes Secret.
 	kubernetesVerbPattern = newLazyRegexp(`^\\*["'] (?:not found|already|is|does|deleted|created|in)\b`)
 	errorCodePattern      = newLazyRegexp(`^(?:` + errorPrefixes + `)_[A-Z_]+$`)
 	// leadingNumberPattern captures a number, whose digits may be in groups, that is not the start of a time or a word.
-	leadingNumberPattern = newLazyRegexp(`^(\d{3}[ .-]\d{3}|\d\d[ -]\d\d[ -]?\d\d|\d{4}(?: \d{4})+|\d{3,})[.:-]?(?: |$)`)
+	leadingNumberPattern = newLazyRegexp(
+		`^(\d{3}[ .-]\d{3}|\d\d[ -]\d\d[ -]?\d\d|\d{4}(?: \d{4})+|\d{3,})[.:-]?(?: |$)`)
 
 	// grammarWords continue a sentence about a secret. stateWords end one, but can also start a passphrase.
-	grammarWords = newStringSet(`case a an the this that these it its you your we our they and or but if because so as than
-		to of for from in on at by with without into about after before until while when within via per only also
-		are were be been being has have had do does did can could will would should may shall isn't doesn't don't
+	grammarWords = newStringSet(`a an the this that these it its you your we our they and or but if because so as than
+		to of for from in on at by with without into about after before until while when within via per only also case
+		are were be been being has have had do does did can could will would should may shall isn't doesn't don't left
 		already still now never always either neither both less more currently using please see try`)
-	stateWords = newStringSet(`ok okay valid correct good bad weak strong old new stale fresh ready present absent blank
-		nil null set same different longer shorter long short optional mandatory necessary available unavailable active
-		inactive immutable case-sensitive case-insensitive not-yet-valid visible known unset sent given taken hidden shown kept written read found
-		bound lost spent broken due out up expiring working pending waiting success successful default`)
+	stateWords = newStringSet(`ok okay valid correct good bad weak strong old new stale fresh ready present absent
+		blank nil null set same different longer shorter long short optional mandatory necessary available unavailable
+		active inactive immutable case-sensitive case-insensitive not-yet-valid visible known unset sent given taken
+		hidden shown kept written read found bound lost spent broken due out up expiring working pending waiting
+		success successful default`)
 )
 
 const valueWord = `(?:[^\s'"\])},;\\|(\[{<]|\\+[^\s'"\\nrt])+`
@@ -74,20 +71,20 @@ func (r *Redactor) redactLabeledSecrets(s string) string {
 	const maxContext = 64
 	sp := splicer{src: s}
 	for _, end := range runsOf(s, isLetter) {
-		i := slices.IndexFunc(secretLabels, func(l secretLabel) bool {
-			return lowerByte(s[end-1]) == l.word[len(l.word)-1] && strings.EqualFold(s[max(0, end-len(l.word)):end], l.word)
+		i := slices.IndexFunc(secretLabels, func(label string) bool {
+			return lowerByte(s[end-1]) == label[len(label)-1] && strings.EqualFold(s[max(0, end-len(label)):end], label)
 		})
 		if i < 0 || end < sp.last {
 			continue
 		}
-		before := lowerASCII(s[max(0, end-maxContext):end])
-		if !labelStartPattern.get().MatchString(before) || noValuePattern.get().MatchString(before) {
+		label := secretLabel{word: secretLabels[i], text: lowerASCII(s[max(0, end-maxContext):end])}
+		if !labelPattern.get().MatchString(label.text) || noValuePattern.get().MatchString(label.text) {
 			continue
 		}
 
 		after := s[end:min(len(s), end+8*maxContext)]
-		from, to := r.findLabeledValue(secretLabels[i], before, after)
-		isFactor := strings.HasSuffix(before, "fa") // only a number is its code
+		from, to := r.findLabeledValue(label, after)
+		isFactor := label.word == "mfa" || label.word == "2fa" // only a number is its code
 		if !isBlankSecret(after[from:to]) && (!isFactor || leadingNumberPattern.get().MatchString(after[from:to])) {
 			sp.replace(end+from, end+to, r.replaceValue(Secret, after[from:to]))
 		}
@@ -95,11 +92,29 @@ func (r *Redactor) redactLabeledSecrets(s string) string {
 	return sp.finish()
 }
 
-// findLabeledValue returns the start and end of the secret in s, which follows before and its label.
-func (r *Redactor) findLabeledValue(label secretLabel, before, s string) (from, to int) {
-	connector := ""
+// secretLabel is one occurrence of a word that announces a secret.
+type secretLabel struct {
+	word      string // one of secretLabels
+	text      string // ends in word, and is in lowercase
+	connector string // the colon or verb that follows, if any
+}
+
+// isTopic reports whether errors often speak of such a thing, as they do of an expired token or a Kubernetes Secret.
+func (l secretLabel) isTopic() bool {
+	return l.word == "secret" || l.word == "token" || l.word == "key"
+}
+
+func (l secretLabel) isUsed() bool { return usedPattern.get().MatchString(l.text) }
+
+// precedesCause reports whether the label ends an action that failed.
+func (l secretLabel) precedesCause() bool {
+	return l.connector == ":" && !l.isUsed() && failedActionPattern.get().MatchString(l.text)
+}
+
+// findLabeledValue returns the start and end of the secret in s, which follows label.
+func (r *Redactor) findLabeledValue(label secretLabel, s string) (from, to int) {
 	if m := connectorPattern.get().FindStringSubmatch(s); m != nil {
-		from, connector = len(m[0]), m[1]
+		from, label.connector = len(m[0]), m[1]
 	} else if s[0] != '[' && s[0] != '(' {
 		return 0, 0
 	}
@@ -121,55 +136,68 @@ func (r *Redactor) findLabeledValue(label secretLabel, before, s string) (from, 
 		return 0, 0
 	case m[2] >= 0 && (label.word == "key" || label.word == "token"): // an ID; secretPatterns has the random ones
 		return 0, 0
-	case m[2] >= 0 && r.isProse(s[from+m[2]:from+m[3]]) && (s[0] != '[' || label.isTopic): // a remark
+	case m[2] >= 0 && r.isProse(s[from+m[2]:from+m[3]]) && (s[0] != '[' || label.isTopic()): // a remark
 		return 0, 0
 	case m[6] < 0:
 		return from + max(m[2], m[4]), from + max(m[3], m[5])
 	}
-	return from, from + len(r.cutUnquotedValue(label, before, connector, s[from:from+m[7]]))
+
+	clause := s[from : from+m[7]]
+	if number := leadingNumberPattern.get().FindStringSubmatch(clause); number != nil {
+		if r.isStatusOrCount(label, number[1], clause) {
+			return 0, 0
+		}
+		return from, from + len(number[1])
+	}
+	return from, from + len(r.cutUnquotedValue(label, strings.Split(clause, " ")))
 }
 
-// cutUnquotedValue returns the secret with which clause starts, or "" if it is prose.
-func (r *Redactor) cutUnquotedValue(label secretLabel, before, connector, clause string) string {
-	isUsed := hasAnySuffix(strings.TrimRight(before, "abcdefghijklmnopqrstuvwxyz"), "with ", "using ")
-	isCause := connector == ":" && !isUsed && failedActionPattern.get().MatchString(before)
-	if m := leadingNumberPattern.get().FindStringSubmatch(clause); m != nil {
-		isStatus := len(m[1]) == len("401") && (isCause || connector == ":" && r.isErrorText(clause))
-		isCount := label.isTopic && connector == "" && len(m[1]) < minUnknownDigits
-		if isStatus || isCount || numberUnitPattern.get().MatchString(clause[len(m[1]):]) {
-			return ""
-		}
-		return m[1]
-	}
+// isStatusOrCount reports whether the number with which clause starts is no secret.
+func (r *Redactor) isStatusOrCount(label secretLabel, number, clause string) bool {
+	isStatus := len(number) == len("401") && (label.precedesCause() || label.connector == ":" && r.isErrorText(clause))
+	isCount := label.isTopic() && label.connector == "" && len(number) < minUnknownDigits
+	return isStatus || isCount || numberUnitPattern.get().MatchString(clause[len(number):])
+}
 
-	words := strings.Split(clause, " ")
-	n := r.countValueWords(words, connector == ":")
+// cutUnquotedValue returns the secret with which the words of a clause start, or "" if they are prose.
+func (r *Redactor) cutUnquotedValue(label secretLabel, words []string) string {
+	n := r.countValueWords(words, label.connector == ":")
 	first := strings.TrimRight(words[0], ".:")
 	if n == 0 || r.isAlias(first) || strings.IndexByte("$/-%`", first[0]) >= 0 {
 		return ""
 	}
 
 	value := strings.TrimRight(strings.Join(words[:n], " "), ".:")
-	isTechnical := func(word string) bool { return r.statements != nil && r.statements.words[lowerASCII(word)] }
-	isCoined := len(first) > 4 && strings.ContainsAny(first, "0123456789") || strings.Count(first, "-") > 1
 	goesOn := n < len(words) && !strings.HasSuffix(words[n-1], ".")
+	isBare := label.connector == ""
 	switch {
-	case isScalar(first) && (label.isTopic || connector == "" || goesOn || isTechnical(words[n-1]) && n > 1): // a count
+	case isScalar(first) && (label.isTopic() || isBare || goesOn || n > 1 && r.isLoggedWord(words[1])): // a count
 		return ""
-	case isCoined && !r.isProse(first) && !toolWords[first] && (connector != "" || !label.isTopic):
+	case label.isTopic() && isBare, errorCodePattern.get().MatchString(first):
+		return ""
+	case r.isCoined(first):
 		return first
-	case label.isTopic && (connector == "" || isTechnical(first) || goesOn || hasAnySuffix(first, "ed", "ble")):
+	case label.isTopic() && (goesOn || generic.Every(words[:n], r.isLoggedWord) || hasAnySuffix(first, "ed", "ble")):
 		return ""
-	case errorCodePattern.get().MatchString(first):
-		return ""
-	case isUsed && !isTechnical(first):
+	case label.isUsed() && !r.isLoggedWord(first):
 		return value
-	case connector == "", isCause:
+	case isBare, label.precedesCause():
 		return ""
-	case goesOn && r.isProse(value) && (isTechnical(first) || !grammarWords[bareWord(words[n])]):
+	case goesOn && r.isProse(value) && (r.isLoggedWord(first) || !grammarWords[bareWord(words[n])]):
 		return ""
 	}
 	return value
+}
+
+// isCoined reports whether word is none that a sentence would have, such as hunter2 or blue-monday-morning.
+func (r *Redactor) isCoined(word string) bool {
+	isMixed := len(word) > 4 && strings.ContainsAny(word, "0123456789")
+	return (isMixed || strings.Count(word, "-") > 1) && !r.isProse(word) && !toolWords[word]
+}
+
+// isLoggedWord reports whether one of OpenZiti's log statements has word.
+func (r *Redactor) isLoggedWord(word string) bool {
+	return r.statements != nil && r.statements.words[bareWord(word)]
 }
 
 // countValueWords returns how many words precede the rest of their sentence, or the next field. In a setting, only the
@@ -198,4 +226,4 @@ func (r *Redactor) continuesSentence(word string) bool {
 	return word == "" || grammarWords[word] || errorWords[word] || isParticiple
 }
 
-func bareWord(word string) string { return lowerASCII(strings.TrimRight(word, ".:!?")) }
+func bareWord(word string) string { return lowerASCII(strings.TrimRight(word, ".:!?`")) }

@@ -36,6 +36,8 @@ func TestLabeledSecrets_OrdinaryValuesAreReplaced(t *testing.T) {
 		"Password for user admin was set to «march window»",
 		"Passphrase: «correct horse battery staple»",
 		"password[«april»] rejected",
+		"username admin, password «monday-night»",
+		"pre-shared key is «small world today»",
 		"PIN changed to «731»",
 		"User PIN (4-8 digits): «8812»",
 		"The client secret is «wednesday»",

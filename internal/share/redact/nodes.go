@@ -78,7 +78,8 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 // isNamedByRole reports whether the name of n is one of zlog's words for a kind of thing, such as "router".
 func (r *Redactor) isNamedByRole(n *diagnosis.Node) bool {
 	name := lowerASCII(n.Name)
-	return r.classes[Class(name)] || isProgramName(name) || keywordClasses[name] != "" && diagnosis.SaysRole(name, n.Kind)
+	isOwnRole := keywordClasses[name] != "" && diagnosis.SaysRole(name, n.Kind)
+	return isOwnRole || r.classes[Class(name)] || isProgramName(name)
 }
 
 // isChosenWord reports whether the name of n is a common word, such as "backup", that says nothing about its role or

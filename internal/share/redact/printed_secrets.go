@@ -176,7 +176,8 @@ func (p *printedSecrets) readCommand(command string) {
 	isPrinted := func(name string) bool {
 		return strings.Contains(command, "$"+name) || strings.Contains(command, "${"+name+"}")
 	}
-	if slices.ContainsFunc(p.variables, isPrinted) && printsPattern.get().MatchString(command) && !hidesValues(command) {
+	if slices.ContainsFunc(p.variables, isPrinted) && printsPattern.get().MatchString(command) &&
+		!hidesValues(command) {
 		p.output = bareValues
 	}
 

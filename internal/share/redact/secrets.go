@@ -83,7 +83,8 @@ var secretPatterns = []secretPattern{
 		`(?i)\b(?:mysql|psql)\b[^\n]*? -p[ =]?['"]?(\d*[^\s'"\d][^\s'"]{2,}|\d+[^\s'"\d;][^\s'"]*|\d{6,})`)},
 	// --password …, --client-secret=…, --basic-auth 'bob:two words'
 	{"--", alwaysSecret, newLazyRegexp(
-		`(?i)--(?:(?:[a-z]+-)*(?:pass(?:word|phrase|code)?|pwd|pin|puk|psk|t?otp|secret|token)|jwt|basic-auth|api-key)[ =]+` +
+		`(?i)--(?:(?:[a-z]+-)*(?:pass(?:word|phrase|code)?|pwd|pin|puk|psk|t?otp|secret|token)|` +
+			`jwt|basic-auth|api-key)[ =]+` +
 			`(?:\\*"([^"\\\n]+)\\*"|'([^'\n]+)'|\\*['"]?((?:[^\s'",\]\\-]|-[^\s'",\]-]|\\[^\s"])[^\s'",\]]+))`)},
 	// "session token 0c7f0d3e-… not found", "with api key abc123…"
 	{"token", ifRandom, newLazyRegexp(

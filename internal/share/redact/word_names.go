@@ -34,7 +34,7 @@ var markedNamePattern = newLazyRegexp(`\w\[(\w+)\]|\]\((\w+)\)|[/\\ ](\w+)\.json
 
 // redactMarkedWordNames replaces such names in s, a text from the logs, where it marks them.
 func (r *Redactor) redactMarkedWordNames(s string) string {
-	if !r.hasWordNames || r.learning || r.mode < Standard || !strings.Contains(s, "]") && !strings.Contains(s, ".json") {
+	if !r.hasWordNames || r.learning || !strings.Contains(s, "]") && !strings.Contains(s, ".json") {
 		return s
 	}
 	return r.replaceMatches(s, markedNamePattern, r.redactWordName)
@@ -57,10 +57,10 @@ func (r *Redactor) redactWordNames(s string) string {
 		for from, to := range runsOf(compound, isWordByte) {
 			v := r.findWordName(compound[from:to])
 			isNamed, isNode := r.namedNodes[compound[from:to]]
-			if v == nil || isNode && !isNamed && v.class != Service || to-from < len(compound) && r.isOwnCompound(compound) {
+			if v == nil || isNode && !isNamed && v.class != Service {
 				continue
 			}
-			if !r.isOwnNoun(s, start+from, start+to) {
+			if (to-from == len(compound) || !r.isOwnCompound(compound)) && !r.isOwnNoun(s, start+from, start+to) {
 				sp.replace(start+from, start+to, r.replaceValue(v.class, v.text))
 			}
 		}
