@@ -83,7 +83,7 @@ func (c *Calendar) LearnZone(source string, origin Origin, zone *time.Location) 
 // LearnPrefixClocks provides the clocks of a source that has been read, if some of its lines were dated without them.
 // It reports whether they were.
 func (c *Calendar) LearnPrefixClocks(source *diagnosis.Source) bool {
-	isLate := func(s diagnosis.Stream) bool { return s.Prefix != nil && s.Prefix.IsLate || len(s.SetBacks) > 0 }
+	isLate := func(s diagnosis.Stream) bool { return s.Prefix != nil && s.Prefix.IsLate }
 	if !slices.ContainsFunc(source.Streams, isLate) {
 		return false
 	}

@@ -17,7 +17,6 @@ type streamClock struct {
 	pid    int           // the process whose start cSDK was last anchored at
 	inRun  bool          // the process with that ID wrote the last record
 	writer int           // the process that wrote the last record with an uptime
-	steady steadyClock
 
 	east      time.Duration // the offset of the records' zone, if a wrapper with a zone has shown it
 	knowsEast bool

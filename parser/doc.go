@@ -17,7 +17,6 @@
 // It owns these facts:
 //
 //   - How a journal's prefixes differ from its records: Stream.Prefix (prefix_clock.go).
-//   - Whether a clock was set back within a run: Source.Gaps (set_back.go).
 //   - Whether a line is OpenZiti's or another program's: Source.Ignored and Source.Unfamiliar (writer_filter.go).
 //   - Whether pasted output is understood: Source.UnreadOutputs (command_output.go, untyped_output.go).
 //

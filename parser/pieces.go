@@ -44,8 +44,7 @@ type piece struct {
 	yearAssumed bool
 	undatedRun  *diagnosis.Run
 	earlierRun  diagnosis.Run // the last run that another one followed
-	setBacks    []diagnosis.SetBack
-	wasCut      bool // its clock has moved on to the first record of the next piece
+	wasCut      bool          // its clock has moved on to the first record of the next piece
 	fingerprint fingerprinter
 	dump        dumpEnds
 }
@@ -236,7 +235,6 @@ func (ps *pieceSet) summarize(isZoneGiven bool) []diagnosis.Stream {
 			LastRun:     p.clock.run(),
 			Dump:        dump,
 			Units:       p.units,
-			SetBacks:    p.setBacks,
 			Envelope:    p.envelope,
 		}
 		if p.wasCut {

@@ -106,7 +106,7 @@ func (a *recordAssembler) emitLoose(
 	}
 
 	a.inferYear(st, timestamp{}, wrapperTime)
-	at := a.steadyTime(st, timestamp{}, a.timeOfPrefix(st, wrapperTime))
+	at := a.timeOfPrefix(st, wrapperTime)
 	if at.clock == event.ClockNone {
 		at = st.clock.last
 		if info.isBoot && st.lastLoose.clock == at.clock && at.before(st.lastLoose) {

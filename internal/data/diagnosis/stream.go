@@ -39,9 +39,8 @@ type Stream struct {
 	Prefix    *PrefixClock `json:"prefix,omitempty"` // set if its records have a journal's prefix that names no zone
 
 	// These are set if its timestamps count from the start of a process.
-	SetBacks   []SetBack `json:"-"`
-	UndatedRun *Run      `json:"-"`                 // at its first line
-	LastRun    Run       `json:"last_run,omitzero"` // at its last line, if the start is known
+	UndatedRun *Run `json:"-"`                 // at its first line
+	LastRun    Run  `json:"last_run,omitzero"` // at its last line, if the start is known
 }
 
 // A Journal is the span of the lines that journald or syslog has for one host in a source, whichever programs wrote
@@ -112,13 +111,6 @@ type Run struct {
 
 // MinDistinctPID is the lowest process ID that identifies one run. In a container, every run has the same low ID.
 const MinDistinctPID = 100
-
-// A SetBack says that some lines were dated by a clock that was later set back, while their process kept running.
-type SetBack struct {
-	From, Until int       // the first of those lines, and the first after them
-	At          time.Time // the time of the latter
-	By          time.Duration
-}
 
 // A Cut is a point in a source at which time steps back or the program changes.
 type Cut struct {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/streams"
 	"zlog/internal/model/connection"
@@ -14,8 +15,8 @@ import (
 // maxRedialPause allows for the backoff between two attempts to connect.
 const maxRedialPause = event.Related / 2
 
-// FailuresAfterSetBack returns the failed attempts to connect with which the log of a node ends, if its clock went back
-// and has not caught up. The lines that are dated after them were written before, and so show no recovery.
+// FailuresAfterSetBack returns the failed attempts with which the log of a node ends, if its times went back and have
+// not caught up. The lines that are dated after them were written before, or by another process, and show no recovery.
 func (hist *History) FailuresAfterSetBack(name string, set *rules.Set) []*event.Match {
 	n := hist.Node(name)
 	if n == nil {
@@ -36,7 +37,13 @@ func (hist *History) FailuresAfterSetBack(name string, set *rules.Set) []*event.
 	lines := n.MatchesBetween(end.First.Add(-n.Offset), end.Last.Add(-n.Offset))
 	failures := generic.Filter(lines, func(m *event.Match) bool {
 		sig := set.Signature(m.Signature)
-		return m.Source == end.Source && m.Line > connected && sig != nil && sig.LoggedBy == rules.Dialer
+		if sig == nil || m.Source != end.Source || m.Line < end.FirstLine {
+			return false
+		}
+		if sig.LoggedBy != "" {
+			return sig.LoggedBy == rules.Dialer && m.Line > connected
+		}
+		return sig.Operation != "" && sig.Severity != diagnosis.Info
 	})
 	isRecent := func(m *event.Match) bool { return end.Last.Sub(m.LastLoggedAt) <= maxRedialPause }
 	if !slices.ContainsFunc(failures, isRecent) {
