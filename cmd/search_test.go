@@ -235,3 +235,13 @@ func searchMCP(t *testing.T, session *mcp.ClientSession, filter string) (positio
 		}
 	}
 }
+
+func TestSearch_CountsByMemberWithDotInItsName(t *testing.T) {
+	t.Parallel()
+	const line = `{"change":{"src":"rest","src.remote":"192.0.2.7"},"a.b":{"c":"d"},"level":"info","msg":"changed",` +
+		`"time":"2026-03-04T09:00:00.000Z"}` + "\n"
+	out, errOut, _ := zlog(t, line, "search", "changed", "--count-by", "change.src.remote,a.b.c")
+	if !strings.Contains(out, "1  192.0.2.7  d") {
+		t.Errorf("got %s%s", out, errOut)
+	}
+}
