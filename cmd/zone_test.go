@@ -109,3 +109,12 @@ func TestTZ_RangeBeforeMidnightIsOnTheDayOfTheLogs(t *testing.T) {
 		t.Error(out, message)
 	}
 }
+
+func TestTZ_LeavesNamesAlone(t *testing.T) {
+	t.Parallel()
+	log := strings.ReplaceAll(strings.Join(hostedDials("wiki", 0, 20, true), ""), "[wiki]", "[nightly 02:30]")
+	out, _, _ := zlog(t, log, "--tz", "+01:00")
+	if text := strings.Join(strings.Fields(out), " "); strings.Contains(text, "03:30") || !strings.Contains(text, "09:00:00") {
+		t.Errorf("got:\n%s", out)
+	}
+}

@@ -60,13 +60,19 @@ type Context struct {
 	Times []time.Time
 	// Quoted is log text that the sentences may repeat without quotation marks.
 	Quoted []string
+	// Names are those of services, identities, nodes and files, such as "Backup 02:30".
+	Names []string
 }
 
-// quotes reports whether the time at the end of text comes from a log, given the offset at which it starts.
-func (c Context) quotes(text string, start int) bool {
+// quotes reports whether the time in text[start:end] comes from a log or is part of a name.
+func (c Context) quotes(text string, start, end int) bool {
 	const contextBytes = 12
-	phrase := text[max(0, start-contextBytes):]
-	return start > 0 && slices.ContainsFunc(c.Quoted, func(line string) bool { return strings.Contains(line, phrase) })
+	hasPhrase := func(line string) bool { return strings.Contains(line, text[max(0, start-contextBytes):end]) }
+	coversTime := func(name string) bool {
+		from, to := max(0, end-len(name)), min(len(text), start+len(name))
+		return len(name) > end-start && strings.Contains(text[from:to], name)
+	}
+	return start > 0 && slices.ContainsFunc(c.Quoted, hasPhrase) || slices.ContainsFunc(c.Names, coversTime)
 }
 
 // Convert rewrites the UTC times in some sentences in z, and leaves log text alone. It calls getContext only if there
@@ -96,7 +102,7 @@ func (z Zone) Convert(text string, getContext func() Context) string {
 		if err == nil && m[2] < 0 {
 			t = complete(t, m[4] >= 0, context.Times)
 		}
-		if err != nil || !HasDate(t) || context.quotes(text[:m[7]], m[0]) {
+		if err != nil || !HasDate(t) || context.quotes(text, m[0], m[7]) {
 			continue
 		}
 

@@ -47,30 +47,37 @@ func inZoneOf[T any](r *Result, v T) T {
 		return v
 	}
 
+	var whole timefmt.Context
+	addToContext(&whole, reflect.ValueOf(v), NameForm)
 	return rewritten(v, func(s string, form TextForm, owners []reflect.Value) string {
 		if form < PhraseForm {
 			return s
 		}
 		return r.Zone.Convert(s, func() (context timefmt.Context) {
 			for i := len(owners) - 1; i >= 0 && len(context.Times) == 0; i-- {
-				addToContext(&context, owners[i])
+				addToContext(&context, owners[i], Verbatim)
 			}
 			if len(context.Times) == 0 {
-				addToContext(&context, reflect.ValueOf(r.Sources))
+				addToContext(&context, reflect.ValueOf(r.Sources), Verbatim)
 			}
+			context.Names = whole.Names
 			return context
 		})
 	})
 }
 
-// addToContext adds the times and the log text in v.
-func addToContext(context *timefmt.Context, v reflect.Value) {
+// addToContext adds the times, the log text and the names with a time in v, which is in a field of some form.
+func addToContext(context *timefmt.Context, v reflect.Value, form TextForm) {
 	switch v.Kind() {
+	case reflect.String:
+		if form < PhraseForm && timefmt.HasTime(v.String()) {
+			context.Names = append(context.Names, Unmarked(v.String()))
+		}
 	case reflect.Pointer:
-		addToContext(context, v.Elem())
+		addToContext(context, v.Elem(), form)
 	case reflect.Slice:
 		for i := range v.Len() {
-			addToContext(context, v.Index(i))
+			addToContext(context, v.Index(i), form)
 		}
 	case reflect.Struct:
 		if t, ok := reflect.TypeAssert[time.Time](v); ok && !t.IsZero() {
@@ -81,7 +88,8 @@ func addToContext(context *timefmt.Context, v reflect.Value) {
 		}
 		for i := range v.NumField() {
 			if f := v.Type().Field(i); f.IsExported() {
-				addToContext(context, v.Field(i))
+				_, form, _ := TextOf(f)
+				addToContext(context, v.Field(i), form)
 			}
 		}
 	}
