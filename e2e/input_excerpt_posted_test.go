@@ -112,3 +112,16 @@ func TestPasted_Headlines(t *testing.T) {
 		}
 	}
 }
+
+func TestPasted_ReasonOnALaterLineBelongsToTheError(t *testing.T) {
+	t.Parallel()
+	for text, wantsReason := range map[string]bool{
+		"failed to parse JWT\ncould not contact remote server [https://ctrl:1280]\nconnect: connection timed out\n": true,
+		"failed to parse JWT\nYesterday we had a connection timed out too\n":                                        false,
+	} {
+		r := zlogtest.Diagnose(t, text)
+		if len(r.Diagnoses) == 0 || strings.Contains(r.Diagnoses[0].Title, "timed out") != wantsReason {
+			t.Errorf("%q: got %+v", text, r.Diagnoses)
+		}
+	}
+}

@@ -19,7 +19,7 @@ signatures:
         if: {text: [token is expired]}
       - id: url-unreachable
         cause: The router could not fetch a certificate from the controller URL in the token.
-        if: {text: [could not retrieve token URL certificate]}
+        if: {text: [could not retrieve token URL certificate, could not contact remote server]}
       - cause: >-
           The URL now points to a different server or a TLS-terminating proxy, or the controller's server key changed
           after the token was issued.

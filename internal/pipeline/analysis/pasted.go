@@ -63,7 +63,7 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 		return strict
 	}
 
-	events, joined := joinWrappedMessages(rec.events)
+	events, joined := joinWrappedMessages(rec.events, sess.analyzer.Rules)
 	for i := range sources {
 		s := &sources[i]
 		loose += s.Unparsed

@@ -26,7 +26,7 @@ func (sess *Session) answerQuestion(rec *smallInputRecorder, out *Outcome) {
 		return
 	}
 
-	events, _ := joinWrappedMessages(rec.events)
+	events, _ := joinWrappedMessages(rec.events, nil) // a reason on its own line gets its own explanation
 	if !isQuestion(events, result) {
 		return
 	}
