@@ -223,3 +223,19 @@ func diagnoseFiles(t *testing.T, files map[string]string) *diagnosis.Result {
 	}
 	return zlogtest.Diagnose(t, "", dir)
 }
+
+func TestInput_EmptyListProvesNothing(t *testing.T) {
+	t.Parallel()
+	const members = "│ ID │ ADDRESS │ VOTER │ LEADER │ VERSION │ CONNECTED │\n│ ctrl2 │ tls:ctrl2:6262 │ true │ true │ v1.6.8 │ true │\n"
+	for name, want := range map[string]diagnosis.Verdict{"ctrl1-members.txt": diagnosis.NotAssessable, "notes.txt": diagnosis.Healthy} {
+		dir := t.TempDir()
+		for name, text := range map[string]string{name: "", "ctrl2-members.txt": members} {
+			if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if r := zlogtest.Diagnose(t, "", dir); r.Verdict != want {
+			t.Errorf("with an empty %s: got %s, want %s", name, r.Verdict, want)
+		}
+	}
+}

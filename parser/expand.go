@@ -14,6 +14,8 @@ import (
 	"sync"
 
 	"github.com/bmatcuk/doublestar/v4"
+
+	"zlog/internal/input/evidence"
 )
 
 // Expand resolves command-line arguments to sources. An argument is a file, a glob (including **), a directory, an
@@ -228,8 +230,9 @@ func (e *pathExpander) addDirectory(dir string) error {
 			e.links = append(e.links, name)
 		}
 
-		// An empty file is worth reporting only if it should have been a log.
-		isOfInterest := info.Size() > 0 || strings.Contains(strings.ToLower(entry.Name()), ".log")
+		// An empty file is worth reporting only if it should have been a log or a list.
+		isOfInterest := info.Size() > 0 || strings.Contains(strings.ToLower(entry.Name()), ".log") ||
+			evidence.IsNamedLikeList(entry.Name())
 		if info.Mode().IsRegular() && isOfInterest {
 			files = append(files, candidateFile{name, place, info})
 		}

@@ -64,10 +64,19 @@ func checkSkipped(shown, name string, head []byte) error {
 	if !mayBeMisnamedLog(name) {
 		return nil
 	}
-	if head = ToUTF8(head); isBinary(head) || IsOwnOutput(head) || !isMostlyRecords(head) {
-		return nil
+
+	head = ToUTF8(head)
+	base := path.Base(name)
+	switch isPacked := detectContainer(head) != containerNone && strings.Contains(base, ".log"); {
+	case IsOwnOutput(head):
+	case isHiddenPath(name): // only in an archive, as tar makes of .ziti
+		if isPacked || looksLikeLog(base, head) && hasTimedRecord(head) {
+			return &fs.PathError{Op: "read", Path: shown, Err: errHiddenLog}
+		}
+	case !isBinary(head) && isMostlyRecords(head):
+		return &fs.PathError{Op: "read", Path: shown, Err: errMisnamedLog}
 	}
-	return &fs.PathError{Op: "read", Path: shown, Err: errMisnamedLog}
+	return nil
 }
 
 // isMostlyRecords tells a log from a note that quotes a few of its lines.
@@ -86,10 +95,12 @@ func isMostlyRecords(head []byte) bool {
 var errMisnamedLog = errors.New("skipped because of its name, but it has log records; rename it to end in .log, " +
 	"or move it elsewhere")
 
+var errHiddenLog = errors.New("skipped because its directory is hidden; unpack the archive, and pass that directory")
+
 // mayBeMisnamedLog reports whether a name that is not read can be that of a saved page, a note or an email.
 func mayBeMisnamedLog(name string) bool {
 	base := strings.ToLower(path.Base(name))
-	if isHiddenPath(name) || isSnapshotMetadata(name) || isSystemFile(name) || strings.HasPrefix(base, "readme") {
+	if isHiddenPath(base) || isSnapshotMetadata(name) || isSystemFile(name) || strings.HasPrefix(base, "readme") {
 		return false
 	}
 

@@ -107,3 +107,14 @@ func TestExpand_NamesLinkToUnreadLogs(t *testing.T) {
 		})
 	}
 }
+
+func TestSkippedFile_LogInHiddenDirectoryOfArchiveIsNamed(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFiles(t, map[string]string{"home.tar": string(tarOf(t,
+		archiveMember{name: ".ziti/ctrl.log", text: oneRecord}, archiveMember{name: ".git/logs/HEAD", text: "0 1 commit\n"},
+		archiveMember{name: "__MACOSX/._ctrl.log", text: oneRecord},
+	))})
+	if got := errorsOf(t, "home.tar"); strings.Count(got, errHiddenLog.Error()) != 1 || !strings.Contains(got, ".ziti/") {
+		t.Errorf("got %q", got)
+	}
+}

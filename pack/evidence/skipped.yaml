@@ -8,6 +8,11 @@ recipes:
     steps:
       - do: "Save logs and command output unmodified, or leave out unrelated files."
 
+  - id: skipped-file-empty
+    title: Empty, as after a command that failed, so the list was not checked
+    steps:
+      - do: "Run the command again, and read its error."
+
   - id: skipped-files-left-out
     title: Files that zlog did not recognize were left out of this bundle
     steps:

@@ -129,6 +129,12 @@ func KindByName(name string) Kind {
 	return ""
 }
 
+// listName matches a name under which the output of a list command is saved, such as ctrl1-members.txt.
+var listName = textutil.LazyRegexp(`(?i)(?:member|cluster|raft|list|routers|terminators|links)[^./]*\.(?:txt|json)$`)
+
+// IsNamedLikeList reports whether a file should hold a list from the ziti CLI.
+func IsNamedLikeList(name string) bool { return listName().MatchString(name) }
+
 func isConfig(name string, text []byte) bool {
 	if !bytes.Contains(text, []byte("ctrl:")) && !bytes.Contains(text, []byte("identity:")) &&
 		KindByName(name) != KindConfig {

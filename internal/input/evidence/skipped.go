@@ -13,6 +13,7 @@ type Reason = diagnosis.SkipReason
 // The reasons.
 const (
 	NotRecognized       Reason = "skipped-file-not-recognized"
+	EmptyFile           Reason = "skipped-file-empty"
 	LeftOut             Reason = "skipped-files-left-out"
 	UnknownForm         Reason = "skipped-file-in-unknown-form"
 	InsideLog           Reason = "skipped-evidence-inside-log"
@@ -51,7 +52,7 @@ func MayHideProblem(r Reason) bool {
 	return slices.Contains([]Reason{
 		NotRecognized, LeftOut, UnknownForm, InsideLog, ListOriginUnknown, ListIncomplete, NoIdentities, SessionUnknown,
 		NoTerminators, LinkDown, NotValidated, NothingChecked, ListedNotHealthy, NotListed, ListingUnread, PlainJSON,
-		ListWithoutVoters, ToolOutputUnread,
+		ListWithoutVoters, ToolOutputUnread, EmptyFile,
 	}, r)
 }
 

@@ -58,6 +58,9 @@ func skipReasons(out *Outcome, doubts listingDoubts) map[string][]evidence.Reaso
 	summary := ""
 	for i := range sources {
 		listed[sources[i].Name] = true
+		if s := &sources[i]; s.Lines == s.Blank && s.Error == "" && !s.Evidence && evidence.IsNamedLikeList(s.Name) {
+			reasons[s.Name] = append(reasons[s.Name], evidence.EmptyFile)
+		}
 		if sources[i].Format == string(evidence.KindSummary) {
 			summary = sources[i].Name
 		}
