@@ -124,7 +124,6 @@ func (u *unwrapper) continuesPodDescription(line []byte) bool {
 
 // unwrapEventRow reports whether the columns of a line are those of an event, and stores its message and object in w.
 func unwrapEventRow(columns []string, w *unwrappedLine) bool {
-	w.payload = []byte(columns[len(columns)-1])
 	w.clusterEvent = true
 
 	typeColumn := slices.IndexFunc(columns, func(c string) bool { return c == "Warning" || c == "Normal" })
@@ -133,7 +132,8 @@ func unwrapEventRow(columns []string, w *unwrappedLine) bool {
 	}
 
 	hasObject := false
-	for _, column := range columns {
+	message := min(typeColumn+4, len(columns)-1) // after the reason, the age and the reporter, unless it has an object
+	for i, column := range columns[:message] {
 		if age := ageColumn().FindStringSubmatch(column); age != nil && w.eventAge == "" {
 			w.eventAge = age[1]
 		}
@@ -143,6 +143,7 @@ func unwrapEventRow(columns []string, w *unwrappedLine) bool {
 			continue
 		}
 		hasObject = typeColumn >= 0
+		message = i + 1
 		switch strings.ToLower(object[1]) {
 		case "pod":
 			w.stream = []byte(object[2])
@@ -152,7 +153,8 @@ func unwrapEventRow(columns []string, w *unwrappedLine) bool {
 		}
 	}
 
-	if hasObject && typeColumn == 2 { // with --all-namespaces: NAMESPACE, LAST SEEN, TYPE
+	w.payload = []byte(strings.Join(columns[message:], "  ")) // a line that it quotes may have gaps too
+	if hasObject && typeColumn == 2 {                         // with --all-namespaces: NAMESPACE, LAST SEEN, TYPE
 		w.pod.namespace = columns[0]
 	}
 

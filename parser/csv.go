@@ -110,7 +110,7 @@ func (l *csvLayout) inspect(table []byte) bool {
 		return kind == kindJSON || kind == kindText && mayBeHeader
 	}
 
-	if !slices.ContainsFunc(rows[0], holdsRecord) && !rowHasBareRecord(&u.classifier, rows[0]) {
+	if mayBeHeader && !slices.ContainsFunc(rows[0], holdsRecord) && !rowHasBareRecord(&u.classifier, rows[0]) {
 		l.names = rows[0]
 	}
 

@@ -26,7 +26,7 @@
 //   - Finding and unpacking files: expand.go, log_files.go, archive.go, tar_entries.go, zip.go, encoding.go.
 //   - Input that is no log: evidence.go, document.go, office.go, detect_own_output.go.
 //   - Restoring one record per line: reshape.go, csv*.go, json_list.go, json_split.go, journal_export.go,
-//     reverse.go, unfold.go, word_wrap.go, normalize.go, substitutions.go, pager.go.
+//     joined_records.go, columns.go, reverse.go, unfold.go, word_wrap.go, normalize.go, substitutions.go, pager.go.
 //   - Reading and emitting: line_reader.go, read_ahead.go, buffer_pool.go, event_queue.go.
 //   - Removing wrappers: unwrap.go, layers.go, journal.go, syslog.go, docker.go, container_*.go, shipper_output.go,
 //     envelope.go, properties.go, prefix.go, fragments.go.

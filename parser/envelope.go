@@ -57,6 +57,10 @@ func (u *unwrapper) unwrapQuoted(line []byte, w *unwrappedLine) bool {
 
 	f := &e.fields[i]
 	e.text = f.unquote(e.text[:0])
+	if line[0] != '{' && onlyQuotes(line[:f.start], e.text) {
+		return false
+	}
+
 	w.payload = bytes.TrimRight(e.text, "\r\n")
 	w.decoded = true
 	if e.padded {

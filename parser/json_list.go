@@ -58,14 +58,14 @@ func isJSONList(head []byte) bool {
 }
 
 // isUnsplitList reports whether a line from which a wrapper of kind k took one record is a list of records. Such a list
-// is truncated, or starts too late for isJSONList. Its first record must not pass for all of them.
+// is truncated, or starts too late for isJSONList.
 func isUnsplitList(line []byte, k wrapperKind) bool {
 	ignoresRest := k == wrapPrefix || k == wrapQuoted
 	isEntry := bytes.HasPrefix(line, []byte(entryStart)) || bytes.HasPrefix(line, []byte(lokiEntryStart))
 	return ignoresRest && line[0] == '{' && !isEntry && nestedList().Match(line)
 }
 
-// addUnsplitList counts a line for which isUnsplitList holds, and tells the user how to convert it.
+// addUnsplitList counts a line whose first record must not pass for all of them, and tells the user how to convert it.
 func (a *recordAssembler) addUnsplitList(p []byte, shape *lineShape, info *lineInfo) {
 	if a.ignoresBare(p, shape, info) {
 		return
@@ -77,8 +77,8 @@ func (a *recordAssembler) addUnsplitList(p []byte, shape *lineShape, info *lineI
 	}
 }
 
-// UnsplitList is the loss of the records in a JSON array that was taken for one line.
-const UnsplitList = "a JSON list of records was not read; convert it to one record per line with jq -rc"
+// UnsplitList is the loss of the records in a list that was taken for one line.
+const UnsplitList = "a list of records was not read; save it to a file of its own, or split JSON with jq -rc"
 
 // addEachLine adds the lines of a decoded string with several records, which starts too late for isJSONList. They share
 // one physical line, which is counted as the first of them.

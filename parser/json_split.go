@@ -223,7 +223,9 @@ func hasValueWithList(head []byte) bool {
 	rest := head
 	for line := range bytes.Lines(head) {
 		value := line
-		opens := line[0] == '{' || isFirst && line[0] == '[' || len(rest) == len(head) && line[0] == '"'
+		// A Python list has single quotes.
+		isArray := line[0] == '[' && !bytes.HasPrefix(bytes.TrimPrefix(line[1:], []byte("b")), []byte("'"))
+		opens := line[0] == '{' || isFirst && isArray || len(rest) == len(head) && line[0] == '"'
 		mayHoldList := bytes.Count(line, []byte(`\n`)) > bytes.Count(line, []byte(`\n"`))
 		if opens && isFirst {
 			isFirst = false

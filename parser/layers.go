@@ -35,7 +35,7 @@ func (u *unwrapper) unwrapNested(w *unwrappedLine, outer wrapperKind, shape *lin
 
 		var in unwrappedLine
 		k := u.unwrapInner(w, shape, &in)
-		if k == wrapNone {
+		if k == wrapNone || w.clusterEvent && !mayBeWarning(in.payload) { // the event only quotes that record
 			break
 		}
 
@@ -145,8 +145,9 @@ func (u *unwrapper) newInnerUnwrapper() *unwrapper {
 // classifyPayload fills in shape for the payload of w, after removing the colors and spaces that a wrapper left in it.
 func (c *classifier) classifyPayload(shape *lineShape, w *unwrappedLine) {
 	if w.decoded {
-		w.payload = trimAfterObject(stripColors(w.payload))
+		w.payload = stripColors(w.payload)
 	}
+	w.payload = trimAfterObject(w.payload)
 
 	c.classifyInto(shape, w.payload)
 	if shape.kind == kindUnknown && len(w.payload) > 0 && w.payload[0] == ' ' {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/parser/format"
 )
@@ -62,6 +63,9 @@ func (u *unwrapper) unwrapPrefix(line []byte, w *unwrappedLine) bool {
 		if endsInQuote(line[:n]) && u.unwrapQuoted(line, &unwrappedLine{}) {
 			return false // an envelope, which also has text after the record
 		}
+		if onlyQuotes(line[:n], payload) {
+			return false
+		}
 		prefixes.learn(line[:n])
 		w.decoded = len(payload) > 0 && &payload[0] != &line[n]
 		return prefixes.fillUnwrappedLine(u, line, n, payload, w)
@@ -74,6 +78,14 @@ func (u *unwrapper) unwrapPrefix(line []byte, w *unwrappedLine) bool {
 	}
 	return longest > 0 && prefixes.fillUnwrappedLine(u, line, longest, line[longest:], w)
 }
+
+// onlyQuotes reports whether the text before a routine record is a failure, such as that of a probe with its output.
+func onlyQuotes(before, record []byte) bool {
+	return !mayBeWarning(record) && quotingError().Match(before)
+}
+
+var quotingError = textutil.LazyRegexp(
+	`[a-z] failed\b|[Ff]ailed to |\b(?:[Ee]rror|Warning):? +\w+ +[A-Za-z]+ +[a-z]+\b`)
 
 // endsInQuote reports whether a prefix ends with a quotation mark, ignoring spaces.
 func endsInQuote(prefix []byte) bool {

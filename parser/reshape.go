@@ -92,6 +92,9 @@ func detectLayout(name string, begin []byte) *layout {
 	if isJSONList(head) {
 		return &layout{restore: func(r io.Reader) io.Reader { return newJSONListReader(name, r) }}
 	}
+	if hasJoinedRecords(begin) {
+		return &layout{restore: newJoinedRecordReader}
+	}
 	if hasGrepContext(begin) {
 		return &layout{restore: newGrepContextReader, splitsFields: true}
 	}
