@@ -24,6 +24,14 @@ func ToUTF8(text []byte) []byte {
 	return text
 }
 
+// UTF16Mark returns the byte order mark of a file that starts with head, or nil unless it is UTF-16.
+func UTF16Mark(head []byte) []byte {
+	if bytes.HasPrefix(head, []byte("\xff\xfe")) || bytes.HasPrefix(head, []byte("\xfe\xff")) {
+		return head[:2:2]
+	}
+	return nil
+}
+
 // binaryDataError returns the error for a file that is not text. UTF-16 without a byte order mark looks the same.
 func binaryDataError(name string) error {
 	const remedy = "if it is UTF-16 text, convert it with: iconv -f UTF-16LE -t UTF-8"

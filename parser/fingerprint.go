@@ -74,6 +74,17 @@ func (f *fingerprinter) summary() diagnosis.Fingerprint {
 	}
 }
 
+// resumeFingerprint is the inverse of summary.
+func resumeFingerprint(saved diagnosis.Fingerprint) fingerprinter {
+	f := fingerprinter{
+		samples: saved.Samples, head: saved.Head, end: saved.End, last: saved.End.Time / 1000, stride: saved.Stride,
+	}
+	if saved.Coarse {
+		f.wholeSeconds = len(f.samples)
+	}
+	return f
+}
+
 // firstLineOf returns p up to its first newline.
 func firstLineOf(p []byte) []byte {
 	if before, _, ok := bytes.Cut(p, []byte{'\n'}); ok {

@@ -267,6 +267,7 @@ func (ps *pieceSet) restore(streams []diagnosis.Stream) {
 			records:     saved.Records,
 			yearAssumed: saved.YearAssumed,
 			wrapper:     wrapperNamed(saved.Wrapper),
+			fingerprint: resumeFingerprint(saved.Fingerprint),
 		}
 		if first := ps.current[p.key]; first != nil && saved.Host != "" && first.process != saved.Process {
 			p.key.process = saved.Process

@@ -98,7 +98,7 @@ func (l *Log) lines(wanted func(role) bool) iter.Seq[*Line] {
 				own = &samples[0]
 				quoted[t.series] = own.line
 			}
-			if !wanted(of.role) {
+			if !wanted(of.role) || l.IsRepeat != nil && l.IsRepeat(t.time()) {
 				continue
 			}
 			line.Model = of.model

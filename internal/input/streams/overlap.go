@@ -56,9 +56,15 @@ type candidate struct {
 
 // FindOverlaps compares the streams of the sources. Timestamps alone are not enough, since two nodes can be busy at the
 // same moments, so the texts must match too, unless redaction may have changed them; see comparesByTime.
+// Of two copies, the longer is kept.
 func FindOverlaps(sources []diagnosis.Source, edges *Edges) Overlaps {
+	return Overlaps{}.Update(sources, edges)
+}
+
+// Update is FindOverlaps for sources that have grown. A copy that was kept stays so, because it names the node.
+func (o Overlaps) Update(sources []diagnosis.Source, edges *Edges) Overlaps {
 	found := Overlaps{byStream: map[Key][]overlap{}}
-	all := rankCandidates(sources, edges)
+	all := o.rankCandidates(sources, edges)
 	if len(all) < 2 {
 		return found
 	}
@@ -90,6 +96,16 @@ func FindOverlaps(sources []diagnosis.Source, edges *Edges) Overlaps {
 
 // Any reports whether some lines were read twice.
 func (o Overlaps) Any() bool { return len(o.byStream) > 0 }
+
+// Involve reports whether a source shares lines with another.
+func (o Overlaps) Involve(source string) bool {
+	for key, list := range o.byStream {
+		if key.Source == source || slices.ContainsFunc(list, func(x overlap) bool { return x.kept.Source == source }) {
+			return true
+		}
+	}
+	return false
+}
 
 // Affect reports whether some lines of a stream are repeats.
 func (o Overlaps) Affect(key Key) bool { return len(o.byStream[key]) > 0 }
@@ -123,6 +139,14 @@ func (o Overlaps) IsRepeat(e *event.Event) bool {
 	return false
 }
 
+// Covers reports whether another stream has the lines that a stream logged at a time. It stands in for IsRepeat where
+// the lines were recorded before the overlap was known.
+func (o Overlaps) Covers(key Key, at time.Time) bool {
+	return slices.ContainsFunc(o.byStream[key], func(x overlap) bool {
+		return x.complete || !at.Before(x.kept.First) && !at.After(x.kept.Last)
+	})
+}
+
 // trim narrows the times of p to the lines that are not skipped.
 func (o Overlaps) trim(p *Piece) {
 	for _, x := range o.byStream[p.Key] {
@@ -139,14 +163,14 @@ func (o Overlaps) trim(p *Piece) {
 }
 
 // rankCandidates returns the streams, the one to keep of any two first.
-func rankCandidates(sources []diagnosis.Source, edges *Edges) []*candidate {
+func (o Overlaps) rankCandidates(sources []diagnosis.Source, edges *Edges) []*candidate {
 	var originals, copies []*candidate
 	for i := range sources {
 		src := &sources[i]
 		for _, s := range src.Streams {
 			c := &candidate{Piece: newPiece(src.Name, s), source: src}
 			c.edge = cmp.Or(edges.byStream[c.Key], &edge{})
-			if src.Copy {
+			if src.Copy || o.Affect(c.Key) {
 				copies = append(copies, c)
 			} else {
 				originals = append(originals, c)

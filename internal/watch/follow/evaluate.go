@@ -54,9 +54,7 @@ func (s *Session) evaluate() {
 }
 
 func (s *Session) diagnose() *analysis.Outcome {
-	sources := s.sources.summaries()
-	s.reading.History.SetSources(sources, !s.finished)
-	return s.reading.Diagnose(append(sources, s.sources.unreadable()...), !s.finished)
+	return s.reading.DiagnoseFollowed(s.sources.summaries(), s.sources.unreadable(), !s.finished)
 }
 
 // resolution describes how a finding was resolved. It returns "" if the finding is still open.

@@ -10,6 +10,9 @@ import (
 	"path/filepath"
 	"slices"
 	"time"
+	"unicode/utf16"
+
+	"zlog/parser"
 )
 
 // HeadSize is the number of leading bytes by which a file is recognized after a rename or a copy.
@@ -28,8 +31,9 @@ type File struct {
 	cleanPath  string // the name as it appears in notifications
 	realPath   string // the name with symbolic links resolved
 	drainUntil time.Time
-	rejected   bool // Sink.Data returned an error
-	announced  bool // Sink.Open has been called for this pipe
+	lineEnd    int64 // in UTF-16, the offset after the last complete line
+	rejected   bool  // Sink.Data returned an error
+	announced  bool  // Sink.Open has been called for this pipe
 }
 
 // rotatedFile records a file that has been rotated away.
@@ -107,6 +111,7 @@ func (f *Follower) start(name string, fresh bool) {
 	f.files[name] = file
 	f.watcher.add(filepath.Dir(file.realPath))
 	file.Offset = max(0, min(f.sink.Open(file), file.Info.Size()))
+	file.lineEnd = file.Offset
 	if file.Offset > 0 {
 		file.Head = file.Peek(int(min(file.Offset, HeadSize)))
 	}
@@ -221,13 +226,15 @@ func (f *File) headUnchanged() bool {
 func (f *Follower) read(file *File) (more bool) {
 	for done := int64(0); done < maxBytesPerPass; {
 		n, err := file.f.ReadAt(f.buf, file.Offset)
-		if n > 0 {
-			if room := HeadSize - len(file.Head); room > 0 && file.Offset == int64(len(file.Head)) {
-				file.Head = append(file.Head, f.buf[:min(n, room)]...)
-			}
+		if len(file.Head) < HeadSize && file.Offset <= int64(len(file.Head)) {
+			file.Head = append(file.Head[:file.Offset], f.buf[:min(n, HeadSize-int(file.Offset))]...)
+		}
+
+		var text []byte
+		if text, n = file.decode(f.buf[:n]); n > 0 {
 			file.Offset += int64(n)
 			done += int64(n)
-			if sinkErr := f.sink.Data(file, f.buf[:n]); sinkErr != nil {
+			if sinkErr := f.sink.Data(file, text); sinkErr != nil {
 				file.rejected = true
 				f.reportError(file.Name, sinkErr)
 				return false
@@ -241,6 +248,23 @@ func (f *Follower) read(file *File) (more bool) {
 		}
 	}
 	return true
+}
+
+// decode returns the bytes at the offset of f as UTF-8, and how many it has used. A write can end within a character.
+func (f *File) decode(p []byte) (text []byte, n int) {
+	mark := parser.UTF16Mark(f.Head)
+	if mark == nil && len(f.Head) == 1 && f.Head[0] >= 0xfe { // half a mark
+		return nil, 0
+	} else if mark == nil {
+		return p, len(p)
+	}
+
+	n = len(p) &^ 1
+	text = parser.ToUTF8(append(mark, p[min(n, max(0, len(mark)-int(f.Offset))):n]...))
+	if end := bytes.LastIndexByte(text, '\n'); end >= 0 {
+		f.lineEnd = f.Offset + int64(n-2*len(utf16.Encode(bytes.Runes(text[end+1:]))))
+	}
+	return text, n
 }
 
 // handleTruncation treats a truncated file as rotated, and follows its new content as a new File.

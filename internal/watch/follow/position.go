@@ -1,6 +1,7 @@
 package follow
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
 	"io"
@@ -27,6 +28,8 @@ type position struct {
 	Summary  diagnosis.Source    `json:"account"`
 	Streams  []diagnosis.Stream  `json:"streams,omitempty"`  // those of Summary, which does not serialize them
 	Journals []diagnosis.Journal `json:"journals,omitempty"` // likewise
+	// Fingerprints are those of Streams, if another source has some of the same lines.
+	Fingerprints []diagnosis.Fingerprint `json:"fingerprints,omitempty"`
 
 	isRestored bool // the source had ended in an earlier run
 }
@@ -44,6 +47,12 @@ func (set *sourceSet) positions() []*position {
 	}
 	for _, p := range positions {
 		p.Streams = p.Summary.Streams
+		p.Fingerprints = nil
+		if set.reading.Followed.Involve(p.Summary.Name) {
+			for _, s := range p.Streams {
+				p.Fingerprints = append(p.Fingerprints, s.Fingerprint)
+			}
+		}
 		p.Journals = p.Summary.Journals
 	}
 	return positions
@@ -58,6 +67,9 @@ func (s *source) position() *position {
 		Summary: s.parser.Summary(),
 	}
 	p.Summary.Bytes -= unparsed
+	if parser.UTF16Mark(s.file.Head) != nil {
+		p.Offset = s.file.lineEnd
+	}
 	if !p.Pipe {
 		p.Path = absPath(s.name)
 		p.Device, p.Inode = fileio.Inode(s.file.Info)
@@ -70,18 +82,21 @@ func (s *source) position() *position {
 // restore loads the read positions that an earlier run saved, so that reading resumes where that run stopped.
 func (set *sourceSet) restore(positions []*position) {
 	for _, p := range positions {
-		if p != nil {
-			p.Summary.Streams = p.Streams
-			p.Summary.Journals = p.Journals
+		if p == nil {
+			continue
 		}
-	}
-	for _, p := range positions {
-		switch {
-		case p == nil:
-		case p.Done:
+
+		for i := range min(len(p.Streams), len(p.Fingerprints)) {
+			if f := p.Fingerprints[i]; f.Stride > 0 && len(f.Head) > 0 {
+				p.Streams[i].Fingerprint = f
+			}
+		}
+		p.Summary.Streams = p.Streams
+		p.Summary.Journals = p.Journals
+		if p.Done {
 			p.isRestored = true
 			set.finished = append(set.finished, p)
-		default:
+		} else {
 			set.restored = append(set.restored, p)
 		}
 	}
@@ -177,7 +192,9 @@ func (set *sourceSet) drainUnfollowedFiles() {
 		live := parser.NewLiveReader(p.Summary.Name, set.reading.Options, set.emit)
 		live.Resume(p.Summary)
 		if f := p.open(p.locate()); f != nil {
-			_, _ = io.Copy(live, f)
+			head := make([]byte, min(p.Offset, 2))
+			_, _ = f.ReadAt(head, 0) // open has read it
+			_, _ = io.Copy(live, parser.NewUTF8Reader(io.MultiReader(bytes.NewReader(parser.UTF16Mark(head)), f)))
 			f.Close()
 		}
 		set.finish(live.End())

@@ -36,6 +36,9 @@ type sourceSet struct {
 	restored []*position       // from the state file, and not yet matched to an open file
 	errors   map[string]string // by path
 
+	readOnce map[string]int64 // the sizes of the files that cannot be followed
+	outgrown map[string]bool  // the logs among them that have unread lines
+
 	listed   bool      // listFiles has been called
 	lastData time.Time // when input last arrived
 }
@@ -51,6 +54,7 @@ func newSourceSet(cfg Config, reading *analysis.Session, emit func(*event.Event)
 	set := &sourceSet{
 		args: cfg.Paths, limits: cfg.Analysis.Limits, reading: reading, emit: emit, warn: warn,
 		byFile: map[*File]*source{}, errors: map[string]string{},
+		readOnce: map[string]int64{}, outgrown: map[string]bool{},
 		isOutput: func(name string) bool {
 			if cfg.StateFile != "" && absPath(name) == absPath(cfg.StateFile) {
 				return true
@@ -84,11 +88,12 @@ func (set *sourceSet) follow(ctx context.Context) *Follower {
 		Error: set.handleReadError})
 }
 
+const cannotFollow = "new lines are not read, because --follow needs one record per line, oldest first"
+
 // listFiles returns the files to follow. It reads archives and compressed files only on the first call: those that
 // appear later are rotated copies of logs that have already been read.
 func (set *sourceSet) listFiles(ctx context.Context) []string {
 	var names []string
-	archives := map[string]bool{}
 	for _, p := range set.paths {
 		sources, errs := parser.Expand([]string{p}, nil, set.limits)
 		for _, err := range errs {
@@ -98,13 +103,22 @@ func (set *sourceSet) listFiles(ctx context.Context) []string {
 			delete(set.errors, p)
 		}
 		for _, s := range sources {
-			switch {
-			case fileio.IsPipe(s.Name), set.isOutput(s.Name):
-			case s.IsPlainText():
+			if fileio.IsPipe(s.Name) || set.isOutput(s.Name) {
+				continue
+			}
+
+			size, wasRead := set.readOnce[s.Name]
+			switch canFollow, isLog := s.CanFollow(); {
+			case canFollow || slices.ContainsFunc(set.active, func(src *source) bool { return src.name == s.Name }):
 				names = append(names, s.Name)
-			case !set.listed && !archives[s.Name] && !set.isFinished(s.Name):
-				archives[s.Name] = true
-				set.finish(s.Read(ctx, set.reading.Options, set.emit)...)
+			case !set.listed && !wasRead:
+				set.readOnce[s.Name] = s.Size()
+				if !set.isFinished(s.Name) {
+					set.finish(s.Read(ctx, set.reading.Options, set.emit)...)
+				}
+			case isLog && size != s.Size() && !set.outgrown[s.Name]:
+				set.outgrown[s.Name] = true
+				set.warn(s.Name + ": " + cannotFollow)
 			}
 		}
 	}
@@ -247,6 +261,9 @@ func (set *sourceSet) unreadable() []diagnosis.Source {
 	var sources []diagnosis.Source
 	for _, name := range slices.Sorted(maps.Keys(set.errors)) {
 		sources = append(sources, diagnosis.Source{Name: name, Error: set.errors[name]})
+	}
+	for _, name := range slices.Sorted(maps.Keys(set.outgrown)) {
+		sources = append(sources, diagnosis.Source{Name: name, Error: name + ": " + cannotFollow})
 	}
 	return sources
 }

@@ -71,6 +71,5 @@ func (b *Batch) diagnoseLive(ctx context.Context) *analysis.Outcome {
 		}
 	}
 
-	b.live.session.History.SetSources(sources, !b.ended)
-	return b.live.session.Diagnose(append(sources, b.Unreadable()...), !b.ended)
+	return b.live.session.DiagnoseFollowed(sources, b.Unreadable(), !b.ended)
 }

@@ -344,7 +344,8 @@ func (l *Loader) canGrow(s *parser.Source) bool {
 		return true
 	}
 	if l.batch != nil { // it must miss no line, and a growing file is parsed only as plain text
-		return l.opt.Follow && s.IsPlainText()
+		canFollow, _ := s.CanFollow()
+		return l.opt.Follow && canFollow
 	}
 	return l.opt.Follow && !isArchiveOrCompressed(s.Name)
 }

@@ -12,6 +12,7 @@ import (
 
 	"zlog/internal/input/fileio"
 	"zlog/internal/watch/follow"
+	"zlog/parser"
 )
 
 // The limits of a Batch that follows its input, which they keep in memory.
@@ -101,7 +102,7 @@ func (s *spooler) dropBefore(offset int64) error {
 func (s *spooler) adoptBacklog(f *follow.File) int64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.window == nil || s.n > 0 || f.Info.Size() == 0 {
+	if s.window == nil || s.n > 0 || f.Info.Size() == 0 || parser.UTF16Mark(f.Peek(2)) != nil {
 		return 0
 	}
 
