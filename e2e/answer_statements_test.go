@@ -271,7 +271,7 @@ func TestStatements_StartBySystemdIsNoProof(t *testing.T) {
 
 	checkRefutations(t, []refutation{
 		{"a warning precedes the startup line", draftLogs{"hub": killed.inJournal()}, "out of memory",
-			"Controller\\. +← the recovery|without logging a shutdown|No repair is needed"},
+			"(Controller\\.|\\)) +← the recovery|without logging a shutdown"},
 	})
 }
 

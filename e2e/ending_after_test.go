@@ -26,8 +26,8 @@ func writeEntries(t *testing.T, logs string) string {
 
 func TestCrash_EndsWhenLaterProcessRunsWell(t *testing.T) {
 	t.Parallel()
-	const restarted = "er1: 07:00 router-starts er1, 09:00 fatal, 09:05 router-starts er1"
-	for logs, want := range map[string]bool{restarted + ", 09:10 router-runs": true, restarted: false} {
+	const restarted = "er1: 07:00 router-starts er1, 09:00 fatal, 09:05 router-starts"
+	for logs, want := range map[string]bool{restarted + " er1": true, restarted + "-alone er1 7": false} {
 		current, earlier := zlogtest.Diagnose(t, "", writeEntries(t, logs)).Incidents()
 		if len(current)+len(earlier) != 1 || (len(earlier) == 1) != want {
 			t.Errorf("%s: %d current and %d earlier incidents; want resolved=%v", logs, len(current), len(earlier), want)

@@ -81,7 +81,7 @@ func TestClaims_EmptyControllerDoesNotServe(t *testing.T) {
 	checkClaim(t, "database-corrupt",
 		claimCase{"it waits", empty, "ongoing"},
 		claimCase{"a backup is restored", empty + ", 09:36 bootstraps, 09:36:02 imports", "over"},
-		claimCase{"it only starts", corrupted + ", 09:30 controller-starts ctrl1", "ongoing"},
+		claimCase{"it only starts", corrupted + ", 09:30 controller-starts ctrl1", "unknown"},
 	)
 }
 

@@ -27,7 +27,7 @@ func TestEndings_LatestEvidenceDecides(t *testing.T) {
 		"rare-service":              {"^●.*No later dial is logged for admin", allClear},
 		"replaced-pod":              {"^✔", "not running"},
 		"resets-after-a-minute":     {"^✘.*by about 1m", "No problems"},
-		"restarted-by-systemd":      {"has restarted", "no restart is logged"},
+		"restarted-by-systemd":      {"ends with the next start, so it is too early", "no restart is logged"},
 		"router-only-relays":        {"^●.*A dial to wiki succeeded", "but not for"},
 		"start-refused":             {"^✘ systemd refuses", "No problems"},
 	} {

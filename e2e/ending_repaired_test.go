@@ -28,9 +28,9 @@ func TestRepaired_StartAfterPanicInQuietJournal(t *testing.T) {
 		in.dump("07:55:05", typo, "main.main") +
 		"2026-11-22T07:59:59+00:00 vm-7 systemd[1]: Started ziti-controller.service - OpenZiti Controller.\n" +
 		in.line("08:00:00", "info", "starting ziti-controller", "nodeId", secondRun, "version", "v1.6.8") +
-		in.line("08:00:01", "info", "edge initialized") + in.line("08:00:05", "info", "accepted new router connection", "routerId", "r1")
+		in.line("08:00:01", "info", "edge initialized")
 
-	for log, want := range map[string]bool{failed + in.line("08:50:00", "info", "data model subscription started"): true, failed: false} {
+	for log, want := range map[string]bool{failed + in.line("08:00:05", "info", "accepted new router connection", "routerId", "r1"): true, failed: false} {
 		r := zlogtest.Diagnose(t, log)
 
 		if len(r.Nodes) != 1 || (r.Diagnoses[0].Status == diagnosis.Resolved) != want {

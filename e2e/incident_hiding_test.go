@@ -30,8 +30,8 @@ func TestHiding_RepairedFaultChangesNothingAboutTheNext(t *testing.T) {
 		repaired = "09:00 starts-alone ctrl1, 09:00:10..09:01:30/20s controller-runs, "
 	)
 	earlier := []string{
-		"08:57..08:59 controller-starts ctrl1, 08:57:01..08:59:01 controller-port-in-use, ",
-		"08:57..08:59 finds-corruption ctrl1, ",
+		"08:58..08:59 controller-starts ctrl1, 08:58:01..08:59:01 controller-port-in-use, ",
+		"08:58..08:59 finds-corruption ctrl1, ",
 	}
 	later := []string{
 		"%[1]s:00 panics",

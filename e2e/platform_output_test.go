@@ -218,8 +218,8 @@ func TestPlatformOutput_LoopOfSilentUnit(t *testing.T) {
 	for name, c := range map[string]struct{ journal, want string }{
 		"it ends with a start":         {routerLines(0, 15) + turns(5, 3), `^✘ [^·]*gw \(ziti-edge-tunnel\)`},
 		"the last process stays up":    {routerLines(0, 30) + turns(5, 3), `^● [^·]*gw \(ziti-edge-tunnel\)`},
-		"no other log dates the input": {turns(5, 3), "^●.*Its log ends with the next start"},
-		"two exits are no loop":        {routerLines(0, 12) + turns(2, 3), "^●"},
+		"no other log dates the input": {turns(5, 3), "^✘.*is in a restart loop"},
+		"it has outlasted their runs":  {routerLines(0, 19) + turns(5, 3), "^✘.*It has run for 4m5\\ds, which is too early to tell"},
 		"older systemd names it by its description": {
 			routerLines(0, 30) + strings.ReplaceAll(turns(5, 3), "ziti-edge-tunnel.service - ", ""), `^● [^·]*gw \(ziti-edge-tunnel\)`},
 		"a clean restart makes no node": {routerLines(0, 10) + restart + routerLines(11, 30), "^✔ No problems found gw "},
@@ -349,7 +349,7 @@ func TestPlatformOutput_SilentUnitAndOtherLogs(t *testing.T) {
 		"it stays up after a loop": {routerLines(0, 9) + unitLines("10:00 starts fails") + library + unitLines(loop) + routerLines(11, 59), "^●", ""},
 		"it exits now and then": {
 			routerLines(0, 9) + unitLines("10:00 exits, 10:03 starts, 25:00 exits, 25:03 starts, 40:00 exits, 40:03 starts"),
-			"exited abnormally at least 3 times", ""},
+			"has exited 3 times", ""},
 		"a job fails after the last record": {routerStarted + routerLines(0, 9) + fmt.Sprintf(backup, "ziti-backup"), "", "exited abnormally"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -92,6 +92,7 @@ signatures:
     effect: router-starting
     capture:
       version: {field: msg, regex: 'SDK version (\S+)'}
+      pid: {field: text, regex: '^\((\d+)\)\['}
     meaning: Tunnelers and other C SDK applications log this at startup. The Go tunneler logs it once per identity.
     samples:
       match:

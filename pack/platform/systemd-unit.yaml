@@ -394,6 +394,7 @@ signatures:
     severity: critical
     symptom: true
     program: deployment
+    effect: service-exited
     texts:
       - Control process exited, code=exited, status=%s # systemd 252
       - failed because the control process exited with error code # systemctl

@@ -16,7 +16,7 @@ operations:
   - {name: run a tunneler, layer: process, failure: failed while running, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
   - {name: run a router's tunneler, layer: process, failure: cannot run its built-in tunneler, success: [host-registered]}
   - {name: shut down, layer: process, failure: cannot shut down cleanly}
-  - {name: stay running, layer: process, failure: cannot stay running, success: [container-started, pod-container-running, service-started, start-controller, router-side-started], depends-on: [stay running, start a controller, start a router, start a tunneler, load the configuration, load certificates, load an identity, load or enroll an identity, listen on a port, enroll a router, open or upgrade the database]}
+  - {name: stay running, layer: process, failure: cannot stay running, success: [container-started, pod-container-running], depends-on: [stay running, start a controller, start a router, start a tunneler, load the configuration, load certificates, load an identity, load or enroll an identity, listen on a port, enroll a router, open or upgrade the database]}
   - {name: initialize a controller, layer: process, failure: cannot be initialized, success: [edge-initialized, bootstrap-complete]}
   - {name: run a quickstart, layer: process, failure: cannot run the quickstart}
   - {name: load the configuration, layer: process, failure: cannot load its configuration, success: [start-controller, router-side-started]}
@@ -26,7 +26,7 @@ operations:
   - {name: renew a certificate, layer: trust, failure: cannot renew its certificate, success: [router-certificate-renewed, client-certificate-renewed]}
   - {name: load an identity, layer: process, failure: cannot load an identity, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
   - {name: load or enroll an identity, layer: process, failure: cannot load an identity, wraps: enroll an identity, success: [tunneler-identity-enrolled, client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {name: listen on a port, layer: process, failure: cannot listen on a port, success: [edge-initialized, router-accepted, router-reached-controller]}
+  - {name: listen on a port, layer: process, failure: cannot listen on a port}
   - {name: write the log, layer: process, failure: cannot write its log}
   - {name: write events, layer: process, failure: cannot write its events, success: [events-broker-reached]}
   - {name: handle a request, layer: dial, failure: cannot handle a request}

@@ -27,14 +27,6 @@ clock-corrected/not-yet:
   with: [router-cannot-reach-controller ongoing 09:00:01-]
   without: [router-cannot-reach-controller over 09:00:01-09:19:41]
 
-# A controller runs out of memory every ten minutes, last at 09:30.
-crash-loop:
-  logs:
-    ctrl1: [09:00..09:30/10m killed-and-restarted]
-    er1: [07:00 router-starts er1, 09:35 router-runs]
-  with: [host-out-of-memory ongoing 09:00-, '> killed-without-trace ongoing 09:30-']
-  without: [killed-without-trace ongoing 09:30-, host-out-of-memory over 09:00-09:30]
-
 # A router reconnects to ctrl2, but not to ctrl3.
 still-down:
   logs:

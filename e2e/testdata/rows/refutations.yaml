@@ -5,12 +5,6 @@ started-again:
   with: [port-in-use over 09:00:01-09:10]
   without: [port-in-use unknown 09:00:01-]
 
-stayed-up:
-  logs:
-    ctrl1: [09:00..09:03/30s starts-alone ctrl1, 09:04..09:30 controller-runs]
-  with: [restart-loop over 09:00-09:03, '> killed-without-trace over 09:00-09:03']
-  without: [restart-loop ongoing 09:00-, '> killed-without-trace over 09:00-09:03']
-
 data-replaced:
   logs:
     ctrl1: [07:00 starts-alone ctrl1, 09:00 skips-write, 09:30 imports, 09:31..09:50 controller-runs]

@@ -245,3 +245,12 @@ func (r *replay) addUnnamedAttempt(e *connection.Event) (found bool) {
 	}
 	return found
 }
+
+// SuccessLine returns the line with which s began, on the common clock. node is the one whose span it is.
+func (s *Span) SuccessLine(node string) *event.Match {
+	line := *cmp.Or(s.Success, &event.Match{Source: s.Source, Line: s.Line})
+	line.Node = cmp.Or(s.Witness, node)
+	line.At, line.LastAt = s.Time, s.Time
+	line.Count = 1
+	return &line
+}

@@ -6,7 +6,6 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/model/process"
 )
 
 func TestIncident_Outcome(t *testing.T) {
@@ -20,24 +19,10 @@ func TestIncident_Outcome(t *testing.T) {
 		}
 		return s
 	}
-	crashes := func(n int, every time.Duration) process.SlowLoop {
-		var times []time.Time
-		for i := range n {
-			times = append(times, last.Add(time.Duration(i-n+1)*every))
-		}
-		return loopOf(times)
-	}
 	fast, slow := failing(40, 15*time.Second), failing(4, 10*time.Minute)
-	dials, awaiting, loop := failing(40, time.Minute), fast, slow
+	dials, awaiting := failing(40, time.Minute), fast
 	dials.OnDemand, awaiting.StillDown = true, true
-	loop.Own, loop.Loop, loop.Status, loop.Until = true, crashes(4, 10*time.Minute), diagnosis.Resolved, loop.Last
 	soon := last.Add(10 * time.Second)
-	fastLoop := loop
-	fastLoop.Lines, fastLoop.Loop = failing(7, 30*time.Second).Lines, crashes(7, 30*time.Second)
-	twoCrashes := loop
-	twoCrashes.Loop = crashes(2, 10*time.Minute)
-	endlessLoop := fastLoop
-	endlessLoop.StillDown = true
 	for _, tc := range []struct {
 		name     string
 		in       Incident
@@ -63,11 +48,6 @@ func TestIncident_Outcome(t *testing.T) {
 		{"many dials are missed", Incident{Symptoms: []Symptom{dials}}, 12, true},
 		{"a successful dial would be logged", Incident{Symptoms: []Symptom{dials}, AwaitsRecovery: true}, 12, false},
 		{"a dial succeeded", Incident{Symptoms: []Symptom{dials}, Recovered: soon}, 1, true},
-		{"a crash loop between turns", Incident{Symptoms: []Symptom{loop}}, 20, false},
-		{"many lines about two crashes", Incident{Symptoms: []Symptom{twoCrashes}}, 20, true},
-		{"a fast crash loop at the end of the log", Incident{Symptoms: []Symptom{endlessLoop}}, 0, false},
-		{"a fast crash loop stopped", Incident{Symptoms: []Symptom{fastLoop}}, 2, true},
-		{"a crash loop missed three turns", Incident{Symptoms: []Symptom{loop}}, 30, true},
 	} {
 		in := tc.in
 		in.Lead, in.Last, in.ObservedUntil = in.Symptoms[0], last, last.Add(time.Duration(tc.minutes)*time.Minute)
@@ -116,22 +96,8 @@ func TestIncident_OutcomeAndEnd(t *testing.T) {
 		{"the cause ended, but no dial followed", outcome(Incident{Cause: steady, AwaitsRecovery: true}, 9, open), "unknown"},
 		{"requests stop, but no dial followed", outcome(Incident{AwaitsRecovery: true}, 60, requests), "unknown"},
 		{"a dial would not be logged", outcome(plain, 60, requests), "over 0"},
-		{"two crashes are no loop", outcome(plain, 1, over(Symptom{Own: true, Loop: loopOf(minutes(-9, 0)), Lines: linesAt(-9, 0)}, 0)), "over 0"},
-		{"nor is one burst", outcome(plain, 0, over(Symptom{Own: true, Loop: loopOf(minutes(-1, -.5, 0)), Lines: linesAt(-1, -.5, 0)}, 0)), "over 0"},
 		{"nor are a peer's failures", outcome(plain, 1, over(Symptom{Lines: linesAt(-9, -5, 0)}, 0)), "over 0"},
 	})
-}
-
-// loopOf returns the loop of a node whose processes are killed at some times.
-func loopOf(crashes []time.Time) process.SlowLoop {
-	var all []*process.Lifetime
-	for _, at := range crashes {
-		all = append(all, &process.Lifetime{
-			From: at.Add(-time.Second), Exit: process.ExitSilent,
-			Ended: process.Ending{At: at, State: diagnosis.MemberCrashed},
-		})
-	}
-	return process.FindSlowLoop(all, crashes[0], crashes[len(crashes)-1], event.Nearby)
 }
 
 func TestIncident_AfterItsLeadEnded(t *testing.T) {

@@ -26,8 +26,18 @@ func (c *Collector) setWatchedUntil() {
 		slices.SortStableFunc(journals, func(a, b journal) int { return a.First.Compare(b.First) })
 	}
 
+	type place struct{ source, host string }
+	lastRecord := map[place]time.Time{} // the journals of two units may have been joined, in either order
+	for _, st := range c.order {
+		at := place{st.Key.Source, st.Log().Host}
+		lastRecord[at] = event.Later(lastRecord[at], st.Last)
+	}
+
 	for _, st := range c.order {
 		st.WatchedUntil = st.watchedUntil(byHost[st.Log().Host])
+		if !st.WatchedUntil.IsZero() && st.Pieces[0].Records == 0 {
+			st.WatchedUntil = event.Later(st.WatchedUntil, lastRecord[place{st.Key.Source, st.Log().Host}])
+		}
 		if end := c.endOf(st.Key); !end.IsZero() {
 			st.WatchedUntil = event.Earlier(st.WatchedUntil, end)
 		}

@@ -65,16 +65,6 @@ func (n *Node) IsAboutOtherUnit(m *event.Match) bool {
 	return unit != "" && !slices.ContainsFunc(n.ownMatches, func(own *event.Match) bool { return unitOf(own) == unit })
 }
 
-// HasStayedUp reports whether a process of n has no exit, although another log of its host goes on for ten minutes
-// after its start. The log of another host may have been collected later.
-func (s *Set) HasStayedUp(n *Node, l *process.Lifetime) bool {
-	host := n.Streams[0].Log().Host
-	goesOn := func(o *Node) bool {
-		return o != n && o.Streams[0].Log().Host == host && o.Last.Sub(l.From) >= event.Related
-	}
-	return host != "" && l == n.LastLifetime() && l.Ended.State == "" && slices.ContainsFunc(s.Nodes, goesOn)
-}
-
 // namesOtherProgram reports whether all units in a supervisor's lines are the packaged ones of another kind than p's.
 func namesOtherProgram(lines []*event.Match, p *Node) bool {
 	named := generic.Filter(lines, func(m *event.Match) bool { return unitOf(m) != "" })

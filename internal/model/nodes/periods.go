@@ -3,31 +3,21 @@ package nodes
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/process"
 	"zlog/internal/model/raftlog"
+	"zlog/internal/model/subject"
 )
 
 // FindPeriods dates the exit of every process, and gives each node the periods that follow from its processes. The gaps
 // in the logs must already be known. For controllers, cluster.Raft.CompletePeriods then adds the roles and what their
 // peers saw.
 func (s *Set) FindPeriods() {
-	var lastActive time.Time
-	for _, n := range s.Nodes {
-		if n.logsWhileWell() {
-			lastActive = event.Later(lastActive, n.lastRecord().Add(-n.Offset))
-		}
-	}
-
 	for _, n := range s.Nodes {
 		s.dateExits(n)
-		if !n.logsWhileWell() { // or else its log ends before the last process has logged its startup
-			process.TimeLastLaunch(n.Lifetimes, s.End(), lastActive)
-		}
-		process.FindLoops(n.Lifetimes)
+		process.FindLoops(n.Lifetimes, n.WatchedUntil, n.Kind() == diagnosis.Controller || n.Kind() == diagnosis.Router)
 		if n.isOnlyMentioned() {
 			continue
 		}
@@ -44,17 +34,11 @@ func (s *Set) FindPeriods() {
 	}
 }
 
-// logsWhileWell reports whether n logs routine lines. A tunneler does so only while its level is raised.
-func (n *Node) logsWhileWell() bool {
-	return n.HasRecords() && !n.Quiet && n.unitKind() != diagnosis.Tunneler
-}
-
 // addPeriodsOf adds the period in which the node's i-th process ran, and the one that follows it.
 func (n *Node) addPeriodsOf(i int) {
 	l := n.Lifetimes[i]
-	wouldLogStartup := n.HasController || l.Loop != nil && n.logsWhileWell()
-	if l.Launch != nil && l.Ended.State == "" && wouldLogStartup {
-		return // it has not come up yet
+	if l.Launch != nil && l.Ended.State == "" && n.HasController && l.Condition(false) != subject.Working {
+		return // it would have logged its startup
 	}
 
 	before := n.Periods.Last()

@@ -2,12 +2,13 @@ package process
 
 import (
 	"cmp"
-	"sort"
+	"slices"
 	"time"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/subject"
 )
 
 // A node is in a crash loop if MinLoopCrashes of its processes crash within maxLoopWindow. systemd restarts a unit
@@ -20,10 +21,9 @@ const (
 // A CrashLoop is a series of processes of one node that each exited without a shutdown.
 type CrashLoop struct {
 	From, Last time.Time // the first and the last crash
-	// Until is the start of the first process that outlived those of the loop. It is zero if the logs show none.
-	Until        time.Time
-	EndIsAssumed bool // the logs end with the start at Until, so that it may be one more turn
-	Count        int
+	Until      time.Time // the start of the process that ended it or came too late to continue it, or zero
+	Count      int
+	IsSlow     bool // its crashes are too far apart for the node to count as down in between
 	// The first and the last start that followed one of the crashes. They are zero if there was none.
 	FirstRestart, LastRestart time.Time
 	Line                      *event.Match // the last line that shows a crash; nil if none was logged
@@ -50,47 +50,63 @@ func (l *Lifetime) Crashes() int {
 	return 0
 }
 
-// FindLoops sets the Loop of each process that is part of one. The exits must already be dated.
-func FindLoops(all []*Lifetime) {
-	var crashed []int // indexes into all; one appears repeatedly if it stands for several crashes
+// FindLoops sets the Loop of each process that is part of one. The exits must already be dated. watchedUntil is how
+// long a log would have shown the exit of the last process, and logsShutdown is whether the program always logs one.
+func FindLoops(all []*Lifetime, watchedUntil time.Time, logsShutdown bool) {
+	var recent []*Lifetime // the last crashes; a lifetime appears repeatedly if it stands for several
+	var loop *CrashLoop
 	for i, l := range all {
-		if i+1 < len(all) && l.endsLongRunSilently() && all[i+1].CrashLine() != nil {
-			continue // such as a power cut, which may be the cause of the loop but is no part of it
+		l.ran = l.Ended.At.Sub(l.From) / time.Duration(max(1, l.launches))
+		if i == len(all)-1 && l.Ended.State == "" {
+			l.ran = watchedUntil.Sub(l.From)
 		}
-		for range min(l.Crashes(), MinLoopCrashes) {
-			crashed = append(crashed, i)
-		}
-	}
+		l.gotFurther = i > 0 && l.ran >= AssumeStartedAfter && l.CrashLine() != nil && !l.endsLike(all[i-1])
 
-	for k := MinLoopCrashes; k <= len(crashed); k++ {
-		window := crashed[k-MinLoopCrashes : k]
-		first, last := all[window[0]], all[window[len(window)-1]]
-		if last.Ended.At.Sub(first.Ended.At) > maxLoopWindow {
+		if n := len(recent); loop == nil && n > 1 && l.From.Sub(recent[n-2].Ended.At) <= maxLoopWindow {
+			l.follows = &CrashLoop{longestRun: recent[n-1].ran} // two crashes in a row may be the first of a loop
+		} else if l.follows = loop; loop != nil {
+			loop.noteRestart(l)
+			if l.hasOutlived(loop) || l.Crashes() > 0 && l.From.Sub(loop.Last) > maxLoopWindow {
+				loop.Until = l.From
+				loop, recent = nil, nil
+			}
+		}
+
+		// A power cut may be the cause of a loop, but is no part of it.
+		if i+1 < len(all) && l.endsLongRunSilently() && all[i+1].CrashLine() != nil {
 			continue
 		}
-
-		loop := first.Loop
-		if loop == nil {
-			loop = &CrashLoop{From: first.Ended.At}
-		}
-		for _, i := range window {
-			loop.add(all[i])
-		}
-	}
-
-	for i := len(all) - 1; i > 0; i-- {
-		if loop := all[i-1].Loop; loop != nil && all[i].Loop != loop && loop.Until.IsZero() &&
-			!all[i].Ended.At.Before(loop.Last) {
-			loop.endWith(all[i])
+		recent = append(recent, slices.Repeat([]*Lifetime{l}, min(l.Crashes(), MinLoopCrashes))...)
+		recent = recent[max(0, len(recent)-MinLoopCrashes):]
+		switch {
+		case loop != nil && l.Crashes() > 0:
+			loop.add(l)
+		case loop != nil && l.Exit == ExitLogEnd && l.Condition(false) == subject.Failing: // the latest turn
+			l.Loop = loop
+		case loop == nil && len(recent) == MinLoopCrashes && l.Ended.At.Sub(recent[0].Ended.At) <= maxLoopWindow:
+			loop = newLoop(recent)
 		}
 	}
 
-	for i := 1; i < len(all); i++ {
-		if loop := all[i-1].Loop; loop != nil {
-			loop.FirstRestart = cmp.Or(loop.FirstRestart, all[i].From)
-			loop.LastRestart = all[i].From
+	awaitSlowLoop(all, logsShutdown)
+}
+
+// newLoop returns the loop that begins with the crashes of some processes.
+func newLoop(crashed []*Lifetime) *CrashLoop {
+	loop := &CrashLoop{From: crashed[0].Ended.At}
+	for _, l := range slices.Compact(slices.Clone(crashed)) {
+		if l != crashed[0] {
+			l.follows = loop
+			loop.noteRestart(l)
 		}
+		loop.add(l)
 	}
+	return loop
+}
+
+// endsLike reports whether two processes logged the same crash, or neither logged one.
+func (l *Lifetime) endsLike(other *Lifetime) bool {
+	return cmp.Or(l.CrashLine(), &event.Match{}).Words == cmp.Or(other.CrashLine(), &event.Match{}).Words
 }
 
 // endsLongRunSilently reports whether the process logged no exit, and had run for longer than any in a loop.
@@ -101,10 +117,10 @@ func (l *Lifetime) endsLongRunSilently() bool {
 	return l.predatesLog || l.Ended.At.Sub(l.From) > maxLoopWindow
 }
 
-// add counts the crashes of l, unless it is already part of a loop.
+// add counts the crashes of l.
 func (c *CrashLoop) add(l *Lifetime) {
-	if l.Loop != nil {
-		return
+	if c.Count > 0 { // the first process may have run for days
+		c.longestRun = max(c.longestRun, l.ran)
 	}
 
 	l.Loop = c
@@ -114,21 +130,15 @@ func (c *CrashLoop) add(l *Lifetime) {
 		c.Line = l.Ended.Line
 		c.Last = event.Later(c.Last, c.Line.LastAt)
 	}
-	if c.Count > l.Crashes() { // the first process may have run for days
-		c.longestRun = max(c.longestRun, l.runTime())
-	}
 }
 
-// endWith ends the loop at the start of the next process, unless the log ends before that process has outlived those
-// of the loop. It is then the loop's latest turn.
-func (c *CrashLoop) endWith(next *Lifetime) {
-	hasOutlived := next.runTime() > 2*c.longestRun+event.Simultaneous
-	if next.Exit == ExitLogEnd && !hasOutlived && !next.isAssumedUp {
-		next.Loop = c
-		return
+// noteRestart records the start of a process that follows c. If no line dates the crashes, the starts bound the runs.
+func (c *CrashLoop) noteRestart(l *Lifetime) {
+	if c.Line == nil && !c.LastRestart.IsZero() {
+		c.longestRun = max(c.longestRun, min(l.From.Sub(c.LastRestart), maxLoopWindow))
 	}
-	c.Until = next.From
-	c.EndIsAssumed = next.isAssumedUp && !hasOutlived && !next.isManual
+	c.FirstRestart = cmp.Or(c.FirstRestart, l.From)
+	c.LastRestart = l.From
 }
 
 // CrashLoopAt returns the crash loop that the node is in at a time within the period, as reports show it, or nil.
@@ -142,60 +152,37 @@ func (p Period) CrashLoopAt(at time.Time) *diagnosis.CrashLoop {
 	}
 }
 
-// A slow loop is over after maxMissedTurns of its usual intervals without a crash. After maxQuiet, another crash may
-// well follow, but it is no current outage.
-const (
-	maxMissedTurns = 2.5
-	maxQuiet       = 7 * 24 * time.Hour
-)
+// awaitSlowLoop makes the last processes follow a loop if the crashes before them are alike, but too far apart for
+// FindLoops, as those of a leak are. The node works in between, so only the last of those crashes is left open.
+func awaitSlowLoop(all []*Lifetime, logsShutdown bool) {
+	hasFailed := func(l *Lifetime) bool { return l.Crashes() > 0 || logsShutdown && l.Exit == ExitSilent }
+	last := len(all) - 1
+	for last >= 0 && !hasFailed(all[last]) {
+		last--
+	}
 
-// A SlowLoop is a series of crashes that may be too far apart for a CrashLoop. The node recovers at every turn, so only
-// a failure that recurs with them shows that they belong together. The zero value is no loop.
-type SlowLoop struct {
-	From     time.Time // the first crash
-	Count    int
-	Interval time.Duration // the mean time from one turn to the next
-}
+	if last < 0 {
+		return
+	}
 
-// FindSlowLoop returns the loop that the crashes of some processes form during a failure, if they form one.
-func FindSlowLoop(all []*Lifetime, from, last time.Time, maxBurstPause time.Duration) SlowLoop {
-	crashes := crashesBetween(all, from.Add(-event.Nearby), last.Add(event.Nearby))
-	turns := 0
-	for i, at := range crashes {
-		if i == 0 || at.Sub(crashes[i-1]) > maxBurstPause { // a burst of crashes is one turn
-			turns++
+	loop, runs := &CrashLoop{Last: all[last].Ended.At, Line: all[last].CrashLine(), IsSlow: true}, 0
+	for i := last; i >= 0 && hasFailed(all[i]) && all[i].endsLike(all[last]); i-- {
+		if i < last && all[i+1].ran >= AssumeStartedAfter { // a burst of crashes is one turn
+			runs++
+			loop.longestRun = max(loop.longestRun, all[i+1].ran)
 		}
-	}
-
-	if turns < MinLoopCrashes {
-		return SlowLoop{}
-	}
-	interval := crashes[len(crashes)-1].Sub(crashes[0]) / time.Duration(turns-1)
-	loop := SlowLoop{From: crashes[0], Count: len(crashes), Interval: interval}
-	// The log of a process that only its supervisor shows ends with its start, so the time since then counts here.
-	if l := all[len(all)-1]; l.isAssumedUp || !loop.MayContinueAfter(l.silentRun) {
-		return SlowLoop{}
-	}
-	return loop
-}
-
-// MayContinueAfter reports whether the next crash is not yet overdue after some time without a failure.
-func (s SlowLoop) MayContinueAfter(quiet time.Duration) bool {
-	return s.Count > 0 && quiet < maxQuiet && float64(quiet) < maxMissedTurns*float64(s.Interval)
-}
-
-// crashesBetween returns the times at which processes crashed in a period.
-func crashesBetween(all []*Lifetime, from, to time.Time) (crashes []time.Time) {
-	next := sort.Search(len(all), func(i int) bool { return all[i].From.After(from) })
-	for _, l := range all[max(0, next-1):] {
-		if l.Ended.At.After(to) {
+		loop.From = all[i].Ended.At
+		loop.FirstRestart = all[min(i+1, len(all)-1)].From
+		loop.LastRestart = cmp.Or(loop.LastRestart, loop.FirstRestart)
+		loop.Count += max(1, all[i].Crashes())
+		if all[i].ran > maxLoopRun {
 			break
 		}
-		// If nothing dates the exit, it may have come at any time before the next start.
-		exitedEarlier := l.Ended.State != "" && l.Ended.At.Before(from)
-		if l.Crashes() > 0 && !exitedEarlier {
-			crashes = append(crashes, l.Ended.At)
+	}
+
+	for _, l := range all[last+1:] {
+		if runs+1 >= MinLoopCrashes && (l.OpenLoop() == nil || l.follows.longestRun < loop.longestRun) {
+			l.follows = loop
 		}
 	}
-	return crashes
 }

@@ -77,7 +77,8 @@ func TestCrashLoop(t *testing.T) {
 		{"crashes hours apart are none", turns(3, 7200, 30), 0, false, "0 running, 30 crashed, 7200 running, 7230 crashed, 14400 running, 14430 crashed"},
 		{"a fast loop is one state", turns(5, 5, 1), 5, false, "0 crashed"},
 		{"the log ends during a turn", append(turns(5, 5, 1), "started@c 25s id=c"), 5, false, "0 crashed"},
-		{"a process that lasts ends it", append(turns(5, 5, 1), "started@c 25s id=c", "x@c 90s"), 5, true, "0 crashed, 25 running, 90 running?"},
+		{"a process that lasts ends it", append(turns(5, 5, 1), "started@c 25s id=c", "x@c 700s"), 5, true, "0 crashed, 25 running, 700 running?"},
+		{"one that has only outlasted its runs does not", append(turns(5, 5, 1), "started@c 25s id=c", "x@c 90s"), 5, false, "0 crashed, 25 running, 90 running?"},
 		{"a slow loop runs in between", turns(3, 120, 100), 3, false, "0 running, 100 crashed, 120 running, 220 crashed, 240 running, 340 crashed"},
 	} {
 		n := logtest.Build(c.lines...).Node("c")

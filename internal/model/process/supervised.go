@@ -22,44 +22,8 @@ type Supervision struct {
 	FinalStop       *event.Match // the stop of its unit after it had exited, with which the log ends; or nil
 	IsGivenUp       bool         // the supervisor has refused to start another process
 
-	launches     int  // how many starts the lifetime stands for
-	isRestarting bool // the supervisor has scheduled the next start
-	loggedOn     bool // the process kept logging after StopRequest
-
-	// These are set by TimeLastLaunch.
-	silentRun   time.Duration // from Launch to the end of all logs, or 0
-	isManual    bool          // an operator started it, well after the last exit
-	isAssumedUp bool          // nothing suggests that it is one more turn of a loop
-}
-
-// TimeLastLaunch notes for how long the last process has run, if only its supervisor's start shows it. The exits must
-// already be dated. end is that of all logs, and lastActive that of the logs that go on while all is well.
-//
-// A supervisor's log ends with the last start however long ago that was. The process is therefore assumed to have
-// stayed up, unless something suggests that the start is one more turn.
-func TimeLastLaunch(all []*Lifetime, end, lastActive time.Time) {
-	i := len(all) - 1
-	if i < 0 || all[i].Launch == nil || all[i].Ended.State != "" {
-		return
-	}
-
-	last, previous := all[i], all[i-1]
-	last.silentRun = end.Sub(last.From)
-	last.isManual = !previous.isRestarting && last.From.Sub(previous.Ended.At) > event.Nearby
-	exit := cmp.Or(previous.ExitReport, &event.Match{})
-	unlogged := last.From.Sub(lastActive)
-	switch run := previous.runTime(); {
-	case last.isManual:
-		last.isAssumedUp = true
-	// systemd cannot run the program. That failure comes with the start, so the log would have it.
-	case exit.Capture(capture.NotExecuted) != "":
-		last.isAssumedUp = unlogged > 0
-	// It exits every 30 seconds, and a router logs until just before its last start. The longer its runs, the likelier
-	// a loop is to be collected during one.
-	default:
-		slack := max(run, min(10*run, event.Related), event.Nearby)
-		last.isAssumedUp = !lastActive.After(all[0].Ended.At) || unlogged > slack
-	}
+	launches int  // how many starts the lifetime stands for
+	loggedOn bool // the process kept logging after StopRequest
 }
 
 // withSilentTurns prepares the matches that follow the last startup or crash that a process logged itself, and
@@ -112,11 +76,8 @@ func (l *Lifetime) noteSupervision(m *event.Match) {
 		l.loggedOn = false
 	case m.Effect == effect.ServiceExited:
 		l.ExitReport = m
-	case m.Capture(capture.RestartScheduled) != "":
-		l.isRestarting = true
 	case m.Capture(capture.StartLimit) != "":
 		l.IsGivenUp = true
-		l.isRestarting = false
 	case m.Effect == effect.ServiceStarted:
 		l.launches += m.Count
 	case m.Level != event.LevelUnknown && l.StopRequest != nil:
@@ -125,18 +86,11 @@ func (l *Lifetime) noteSupervision(m *event.Match) {
 	}
 }
 
-// runTime returns how long the process ran. If the lifetime stands for several turns of a loop, that is their mean.
-func (l *Lifetime) runTime() time.Duration {
-	if l.Launch == nil {
-		return l.Ended.At.Sub(l.From)
-	}
-	return max(l.silentRun, l.Ended.At.Sub(l.From)/time.Duration(max(1, l.launches)))
-}
-
 // isReplacedAt reports whether m is a supervisor's start of the next process. That line may also follow the first lines
-// of the process that it starts, so something must show that l has ended.
+// of the process that it starts, so l must have ended, or be past its startup.
 func (l *Lifetime) isReplacedAt(m *event.Match) bool {
-	return m.Effect == effect.ServiceStarted && (l.Exit != "" || l.StopRequest != nil || l.ExitReport != nil)
+	hasEnded := l.Exit != "" || l.StopRequest != nil || l.ExitReport != nil
+	return m.Effect == effect.ServiceStarted && (hasEnded || m.At.Sub(l.From) > AssumeStartedAfter)
 }
 
 // endAtStopRequest takes the request to stop for the shutdown of a process that logged no exit, unless the process had

@@ -40,7 +40,6 @@ func TestRefute_EvidenceAndNearMisses(t *testing.T) {
 		row, ends, nearMiss string
 	}{
 		{diagnosis.CannotStart, "started-again", restarts + follows, restarts + "start-failed@ctrl2 20.1"},
-		{diagnosis.KeepsExiting, "stayed-up", restarts + follows + writes, restarts + follows},
 		{diagnosis.CannotServe, "serves-again", restarts + follows, startsEmpty},
 		{diagnosis.CorruptData, "data-replaced", rejoins, restarts + follows + writes},
 		{diagnosis.WrongData, "data-replaced", rejoins, startsEmpty + "founded@ctrl2 21;" + writes},

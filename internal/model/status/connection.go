@@ -7,6 +7,7 @@ import (
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 	"zlog/internal/model/history"
+	"zlog/internal/model/subject"
 )
 
 // A Connection is the control channel, link, edge connection or API session between two nodes. Each is given by its
@@ -33,7 +34,7 @@ func ControlChannels(hist *history.History, name string) (all []Subject) {
 	return all
 }
 
-func (c Connection) stateIn(hist *history.History, since time.Time) Assessment {
+func (c Connection) stateIn(hist *history.History, since time.Time) subject.Sign {
 	return indexedConnection{c, peerIndexes{}}.stateIn(hist, since)
 }
 
@@ -43,24 +44,24 @@ type indexedConnection struct {
 	indexes peerIndexes
 }
 
-func (c indexedConnection) stateIn(hist *history.History, since time.Time) Assessment {
+func (c indexedConnection) stateIn(hist *history.History, since time.Time) subject.Sign {
 	state := later(c.seenBy(hist, c.From, c.To, since), c.seenBy(hist, c.To, c.From, since))
 	switch {
-	case state.Condition == Failing:
+	case state.Condition == subject.Failing:
 		state.Says = c.From + " is not connected to " + c.To
-	case state.Condition == Working && c.Kind == diagnosis.Authentication:
+	case state.Condition == subject.Working && c.Kind == diagnosis.Authentication:
 		state.Says = c.From + " authenticated"
-	case state.Condition == Working:
+	case state.Condition == subject.Working:
 		state.Says = c.From + " connected to " + c.To
 	}
 	return state
 }
 
 // seenBy returns the state of the connection according to the log of one of its ends.
-func (c indexedConnection) seenBy(hist *history.History, name, peer string, since time.Time) Assessment {
+func (c indexedConnection) seenBy(hist *history.History, name, peer string, since time.Time) subject.Sign {
 	node := hist.Node(name)
 	if node == nil {
-		return Assessment{}
+		return subject.Sign{}
 	}
 
 	keys := keysOfNode(hist.Inventory, peer)
@@ -70,17 +71,17 @@ func (c indexedConnection) seenBy(hist *history.History, name, peer string, sinc
 
 	span := c.indexes.of(node, c.Kind).lastSpan(hist.Inventory, keys)
 	if span == nil {
-		return Assessment{}
+		return subject.Sign{}
 	}
 	return stateOfSpan(hist, name, span, since)
 }
 
 // stateOfSpan returns what the last span of a connection in the log of a node shows after since.
-func stateOfSpan(hist *history.History, node string, span *health.Span, since time.Time) Assessment {
+func stateOfSpan(hist *history.History, node string, span *health.Span, since time.Time) subject.Sign {
 	line := lineAt(hist, node, span.Source, span.Line, span.Time)
 	if m := span.Match; m != nil {
 		if m.InShutdown { // a process that is stopped closes its connections
-			return Assessment{}
+			return subject.Sign{}
 		}
 		line.Source = m.Source
 		line.Line = m.Line
@@ -91,10 +92,10 @@ func stateOfSpan(hist *history.History, node string, span *health.Span, since ti
 
 	switch {
 	case span.State == connection.Up && span.Time.After(since):
-		return Assessment{Condition: Working, Line: line}
+		return subject.Works(line, "")
 	case span.State == connection.Down && span.Last.After(since) && span.Until.IsZero():
 		line.LastAt = span.Last
-		return Assessment{Condition: Failing, Line: line}
+		return subject.Fails(line, "")
 	}
-	return Assessment{}
+	return subject.Sign{}
 }

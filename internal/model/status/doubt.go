@@ -6,6 +6,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/history"
+	"zlog/internal/model/subject"
 )
 
 // A Doubt is a dial that shows neither that a service works nor that it still fails.
@@ -22,7 +23,7 @@ type Doubt struct {
 // since is as for Of.
 func DoubtAbout(hist *history.History, services []Service, since time.Time) (first *Doubt) {
 	for _, s := range services {
-		if Of(hist, s, since).Condition == Working {
+		if Of(hist, s, since).Condition == subject.Working {
 			continue
 		}
 

@@ -9,11 +9,13 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/cluster"
+	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 	"zlog/internal/model/history"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
 	"zlog/internal/model/raftlog"
+	"zlog/internal/model/subject"
 )
 
 // A Member is a controller as part of its Raft cluster. The cluster no longer misses one that was removed.
@@ -25,14 +27,14 @@ type Member struct {
 	HadData bool
 }
 
-func (m Member) stateIn(hist *history.History, since time.Time) Assessment {
+func (m Member) stateIn(hist *history.History, since time.Time) subject.Sign {
 	if removal := hist.Removal(m.Name); removal != nil && removal.At.After(since) && !m.NeedsPeer {
-		return Assessment{Working, removal, m.Name + " was removed from the cluster"}
+		return subject.Works(removal, m.Name+" was removed from the cluster")
 	}
 
 	state := m.loggedState(hist, since)
-	if state.Condition == Working && m.StartedOver(hist, since) {
-		return Assessment{}
+	if state.Condition == subject.Working && m.StartedOver(hist, since) {
+		return subject.Sign{}
 	}
 	return state
 }
@@ -45,12 +47,12 @@ func (m Member) StartedOver(hist *history.History, failure time.Time) bool {
 }
 
 // loggedState returns the state of the member according to its own log and those of its peers.
-func (m Member) loggedState(hist *history.History, since time.Time) Assessment {
-	var seen Assessment // by the other members
+func (m Member) loggedState(hist *history.History, since time.Time) subject.Sign {
+	var seen subject.Sign // by the other members
 	lastFailure := since
 	for _, peer := range hist.Nodes {
 		state := m.seenBy(hist, peer, since)
-		if state.Condition == Failing && hasFollowedSince(hist, peer, state.Line.LastAt) {
+		if state.Condition == subject.Failing && hasFollowedSince(hist, peer, state.Line.LastAt) {
 			lastFailure = event.Later(lastFailure, state.Line.LastAt)
 			continue
 		}
@@ -58,13 +60,13 @@ func (m Member) loggedState(hist *history.History, since time.Time) Assessment {
 	}
 
 	since = lastFailure
-	if seen.Condition == Working && seen.Line.LastAt.Before(since) {
-		seen = Assessment{}
+	if seen.Condition == subject.Working && seen.Line.LastAt.Before(since) {
+		seen = subject.Sign{}
 	}
-	if seen.Condition == Failing {
+	if seen.Condition == subject.Failing {
 		since = event.Later(since, seen.Line.LastAt)
 		seen.Says = seen.Line.Node + " cannot reach " + m.Name
-	} else if seen.Condition == Working {
+	} else if seen.Condition == subject.Working {
 		seen.Says = seen.Line.Node + " reached " + m.Name
 	}
 
@@ -74,25 +76,25 @@ func (m Member) loggedState(hist *history.History, since time.Time) Assessment {
 	}
 
 	own := ownState(hist, n, since)
-	if m.NeedsPeer && own.Condition == Working && !hasConnected(hist.RaftSpans(n).After(since), nodes.Never) {
+	if m.NeedsPeer && own.Condition == subject.Working && !slices.ContainsFunc(hist.RaftSpans(n).After(since), isUp) {
 		return seen
 	}
 
 	// A connection is not enough if the member's own log can show more: it may have no leader, or be rejected by it.
-	if own.Condition != Unknown || seen.Condition == Working {
+	if own.Condition != subject.Unknown || seen.Condition == subject.Working {
 		return own
 	}
 	return seen
 }
 
 // seenBy returns the state of the member according to the log of a peer.
-func (m Member) seenBy(hist *history.History, peer *nodes.Node, since time.Time) Assessment {
+func (m Member) seenBy(hist *history.History, peer *nodes.Node, since time.Time) subject.Sign {
 	for _, span := range slices.Backward(hist.RaftSpans(peer)) {
 		if m.isPeerOf(span) {
 			return stateOfSpan(hist, peer.Name, span, since)
 		}
 	}
-	return Assessment{}
+	return subject.Sign{}
 }
 
 // hasFollowedSince reports whether a controller became a working follower from about a time on. Only candidates and
@@ -102,7 +104,7 @@ func hasFollowedSince(hist *history.History, n *nodes.Node, since time.Time) boo
 	if role.Name != process.Follower || since.Sub(role.Since) > cluster.MaxVoteDelay {
 		return false
 	}
-	return ownState(hist, n, since).Condition == Working
+	return ownState(hist, n, since).Condition == subject.Working
 }
 
 // isPeerOf reports whether a span is about the member, whose name may be its ID, its address or its hostname.
@@ -115,7 +117,7 @@ func (m Member) isPeerOf(span *health.Span) bool {
 }
 
 // ownState returns what the log of a member shows after since. Only a leader with a quorum can make it apply an entry.
-func ownState(hist *history.History, n *nodes.Node, since time.Time) Assessment {
+func ownState(hist *history.History, n *nodes.Node, since time.Time) subject.Sign {
 	var failure *event.Match
 	for _, m := range n.MatchesBetween(since, nodes.Never) {
 		if raftlog.ShowsNoLeader(m) && !m.InShutdown {
@@ -124,7 +126,7 @@ func ownState(hist *history.History, n *nodes.Node, since time.Time) Assessment 
 	}
 
 	if l := n.LastLifetime(); l != nil && l.CrashLine() != nil && l.CrashLine().LastAt.After(since) {
-		return Assessment{Failing, l.CrashLine(), n.Name + " exited abnormally"}
+		return subject.Fails(l.CrashLine(), n.Name+" exited abnormally")
 	}
 
 	since = event.Later(since, cmp.Or(failure, &event.Match{}).LastAt)
@@ -132,13 +134,15 @@ func ownState(hist *history.History, n *nodes.Node, since time.Time) Assessment 
 		for _, entry := range stream.Applied {
 			if at := entry.At().Add(-n.Offset); at.After(since) {
 				line := lineAt(hist, n.Name, stream.Key.Source, entry.Line, at)
-				return Assessment{Working, line, n.Name + " applied a Raft entry"}
+				return subject.Works(line, n.Name+" applied a Raft entry")
 			}
 		}
 	}
 
 	if member := hist.Now().Find(n.Name); failure != nil && member != nil && member.Leaderless {
-		return Assessment{Failing, failure, n.Name + " has no leader"}
+		return subject.Fails(failure, n.Name+" has no leader")
 	}
-	return Assessment{}
+	return subject.Sign{}
 }
+
+func isUp(s *health.Span) bool { return s.State == connection.Up }

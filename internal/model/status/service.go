@@ -6,6 +6,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/history"
+	"zlog/internal/model/subject"
 )
 
 // A Service is the dials of one service.
@@ -25,11 +26,11 @@ type Service struct {
 // service is about its dials.
 func Dialed(hist *history.History) dial.WorksFunc {
 	return func(service string, clients []string) bool {
-		return Of(hist, Service{Name: service, Clients: clients, NeedsDial: true}, time.Time{}).Condition == Working
+		return Of(hist, Service{Name: service, Clients: clients, NeedsDial: true}, time.Time{}).Condition == subject.Working
 	}
 }
 
-func (s Service) stateIn(hist *history.History, since time.Time) (state Assessment) {
+func (s Service) stateIn(hist *history.History, since time.Time) (state subject.Sign) {
 	if len(s.Clients) == 0 {
 		return s.stateFor(hist, nil, since)
 	}
@@ -41,7 +42,7 @@ func (s Service) stateIn(hist *history.History, since time.Time) (state Assessme
 		}
 
 		own := s.stateFor(hist, client, since)
-		if own.Condition == Failing {
+		if own.Condition == subject.Failing {
 			return own
 		}
 		state = later(state, own)
@@ -50,13 +51,13 @@ func (s Service) stateIn(hist *history.History, since time.Time) (state Assessme
 }
 
 // stateFor returns the state of the service for one client, or for all if client is nil.
-func (s Service) stateFor(hist *history.History, client *diagnosis.Subject, since time.Time) Assessment {
+func (s Service) stateFor(hist *history.History, client *diagnosis.Subject, since time.Time) subject.Sign {
 	dials := hist.Dials.Select(client, time.Time{})
 	failure := dials.LastFailure(s.Name)
 	hasFailed := failure != nil && failure.LastAt.After(since)
 	proof := s.proof(dials, since)
 	if proof.Holds() {
-		return Assessment{Working, proof.Line, "A dial to " + s.Name + " succeeded"}
+		return subject.Works(proof.Line, "A dial to "+s.Name+" succeeded")
 	}
 	if hasFailed {
 		since = failure.LastAt
@@ -65,12 +66,12 @@ func (s Service) stateFor(hist *history.History, client *diagnosis.Subject, sinc
 	recovery := dials.RecoveryOf(s.Name, since, since)
 	needsOnlyHost := !recovery.At.Equal(recovery.Dialed) || s.LackedHost && !hasFailed
 	if line := dials.NextTerminator(s.Name, since); line != nil && needsOnlyHost && !s.NeedsDial {
-		return Assessment{Working, line, "Service " + s.Name + " got a terminator"}
+		return subject.Works(line, "Service "+s.Name+" got a terminator")
 	}
 	if hasFailed && proof.Line == nil {
-		return Assessment{Failing, failure, "A dial to " + s.Name + " failed"}
+		return subject.Fails(failure, "A dial to "+s.Name+" failed")
 	}
-	return Assessment{}
+	return subject.Sign{}
 }
 
 // proof returns the first successful dial after since and after the last failure.

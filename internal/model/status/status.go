@@ -8,36 +8,18 @@ import (
 
 	"zlog/internal/data/event"
 	"zlog/internal/model/history"
+	"zlog/internal/model/subject"
 )
 
 // A Subject is something that can work or fail: a Service, a Host, a Connection, a Process, a Tunneler or a Member.
 type Subject interface {
-	stateIn(hist *history.History, since time.Time) Assessment
-}
-
-// A Condition is how a subject is at the end of the logs.
-type Condition int
-
-// The conditions. Silence proves nothing, so a subject without a line is Unknown.
-const (
-	Unknown Condition = iota
-	Working
-	Failing
-)
-
-// An Assessment is the condition of a subject, and the line that shows it.
-type Assessment struct {
-	Condition
-	// Line is the first proof of a recovery, or the last failure. It is nil if the condition is unknown. The text of
-	// most successes is not kept.
-	Line *event.Match
-	Says string // what Line shows, as a sentence without its period
+	stateIn(hist *history.History, since time.Time) subject.Sign
 }
 
 // Of returns the state of a subject at the end of the logs. Only the lines after since count, so that a success before
 // a known failure proves nothing.
-func Of(hist *history.History, s Subject, since time.Time) Assessment {
-	var latest Assessment
+func Of(hist *history.History, s Subject, since time.Time) subject.Sign {
+	var latest subject.Sign
 	for _, part := range hist.Parts() {
 		latest = later(latest, s.stateIn(part.History, since))
 	}
@@ -46,7 +28,7 @@ func Of(hist *history.History, s Subject, since time.Time) Assessment {
 
 // A Tally is the states of several subjects.
 type Tally struct {
-	Working, Failing []Assessment
+	Working, Failing []subject.Sign
 	Unknown          []Subject
 }
 
@@ -60,9 +42,9 @@ func OfAll(hist *history.History, subjects []Subject, since time.Time) (t Tally)
 		}
 
 		switch state := Of(hist, indexed, since); state.Condition {
-		case Working:
+		case subject.Working:
 			t.Working = append(t.Working, state)
-		case Failing:
+		case subject.Failing:
 			t.Failing = append(t.Failing, state)
 		default:
 			t.Unknown = append(t.Unknown, s)
@@ -75,7 +57,7 @@ func OfAll(hist *history.History, subjects []Subject, since time.Time) (t Tally)
 func (t Tally) AllWork() bool { return len(t.Working) > 0 && len(t.Failing)+len(t.Unknown) == 0 }
 
 // later returns the state whose line is the more recent.
-func later(a, b Assessment) Assessment {
+func later(a, b subject.Sign) subject.Sign {
 	if a.Line == nil || b.Line != nil && b.Line.LastAt.After(a.Line.LastAt) {
 		return b
 	}

@@ -3,22 +3,22 @@ package status_test
 import (
 	"slices"
 	"testing"
-	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/model/status"
+	"zlog/internal/model/subject"
 	"zlog/internal/pipeline/analysistest"
 )
 
 // A row is some logs, and what they show about a subject after 09:00: "works TIME: TEXT", "fails TIME: TEXT" or "".
 type row struct{ name, logs, want string }
 
-func check(t *testing.T, subject status.Subject, rows ...row) {
+func check(t *testing.T, s status.Subject, rows ...row) {
 	t.Helper()
-	verbs := map[status.Condition]string{status.Working: "works", status.Failing: "fails"}
+	verbs := map[subject.Condition]string{subject.Working: "works", subject.Failing: "fails"}
 	for _, r := range rows {
-		got, state := "", status.Of(analysistest.Analyze(t, r.logs).History, subject, analysistest.At(t, "09:00"))
-		if state.Condition != status.Unknown {
+		got, state := "", status.Of(analysistest.Analyze(t, r.logs).History, s, analysistest.At(t, "09:00"))
+		if state.Condition != subject.Unknown {
 			got = verbs[state.Condition] + state.Line.LastAt.Format(" 15:04: ") + state.Says
 		}
 		if got != r.want {
@@ -127,13 +127,12 @@ func TestControlChannels_ListsEachControllerOnce(t *testing.T) {
 }
 
 func TestOf_Process(t *testing.T) {
-	const ranWell = " started, stayed up and did its work"
+	const worked = " worked again"
 	check(t, status.Process{Node: "er1"},
-		row{"it starts, connects and stays up", "er1: 09:05 router-starts er1, 09:10 router-runs", "works 09:05: er1" + ranWell},
-		row{"it has only just started", "er1: 09:05 router-starts er1, 09:05:20 router-runs", ""},
-		row{"it is idle while another log continues", "er1: 09:05 router-starts er1; " + controller + "09:10 controller-runs", "works 09:05: er1" + ranWell},
-		row{"it is stopped right away", "er1: 09:05 router-starts er1, 09:05:10 router-stops; " + controller + "09:10 controller-runs", ""},
-		row{"it never connects", "er1: 09:05 router-starts-alone er1 7; " + controller + "09:10 controller-runs", ""},
+		row{"it starts and connects", "er1: 09:05 router-starts er1", "works 09:05: er1" + worked},
+		row{"it only starts", "er1: 09:05 router-starts-alone er1 7; " + controller + "09:30 controller-runs", ""},
+		row{"it exits again, and has yet to outlast that run", "er1: 09:05 router-starts er1, 09:20 fatal, 09:21 router-starts er1, 09:40 router-runs", ""},
+		row{"it outlasts that run", "er1: 09:05 router-starts er1, 09:20 fatal, 09:21 router-starts er1, 09:55 router-runs", "works 09:21: er1" + worked},
 		row{"it started earlier", router + "09:10 router-runs", ""},
 		row{"it crashes", router + "09:05 fatal", "fails 09:05: er1 exited abnormally"},
 		row{"it crashed earlier", router + "08:55 fatal", ""},
@@ -143,18 +142,10 @@ func TestOf_Process(t *testing.T) {
 	)
 	const started = router + "09:10 router-runs; ctrl1: 09:05 controller-starts ctrl1"
 	check(t, status.Process{Node: "ctrl1"},
-		row{"a controller is elected", started + ", 09:05:03 elected", "works 09:05: ctrl1" + ranWell},
-		row{"it accepts a router", started + ", 09:07 router-accepted er1", "works 09:05: ctrl1" + ranWell},
+		row{"a controller is elected", started + ", 09:05:03 elected", "works 09:05: ctrl1" + worked},
+		row{"it accepts a router", started + ", 09:07 router-accepted er1", "works 09:07: ctrl1" + worked},
 		row{"it only stays up", started, ""},
 	)
-}
-
-func TestGoodStarts_OmitsThoseThatFailed(t *testing.T) {
-	hist := analysistest.Analyze(t, "er1: 08:00 router-starts er1, 08:00:05 fatal, 09:00 router-starts er1, 09:10 router-runs").History
-	want := []time.Time{analysistest.At(t, "09:00")}
-	if got := status.GoodStarts(hist, "er1"); !slices.EqualFunc(got, want, time.Time.Equal) {
-		t.Errorf("got %v, want %v", got, want)
-	}
 }
 
 func TestOf_Member(t *testing.T) {

@@ -8,9 +8,9 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/dial"
-	"zlog/internal/model/health"
 	"zlog/internal/model/history"
 	"zlog/internal/model/nodes"
+	"zlog/internal/model/subject"
 )
 
 // A Tunneler is the ability of a tunneler to dial and host services, for which its current process needs an edge
@@ -21,19 +21,19 @@ type Tunneler struct{ Node string }
 func Offline(hist *history.History) dial.OfflineFunc {
 	return func(node string) (since time.Time, says string) {
 		state := Of(hist, Tunneler{node}, time.Time{})
-		if state.Condition != Failing {
+		if state.Condition != subject.Failing {
 			return time.Time{}, ""
 		}
 		return state.Line.At, state.Says
 	}
 }
 
-func (t Tunneler) stateIn(hist *history.History, since time.Time) Assessment {
+func (t Tunneler) stateIn(hist *history.History, since time.Time) subject.Sign {
 	n := hist.Node(t.Node)
 	if n == nil || n.Kind() != diagnosis.Tunneler || n.LastLifetime() == nil {
-		return Assessment{}
+		return subject.Sign{}
 	}
-	if exit := Process(t).stateIn(hist, since); exit.Condition == Failing {
+	if exit := Process(t).stateIn(hist, since); exit.Condition == subject.Failing {
 		return exit
 	}
 
@@ -41,12 +41,12 @@ func (t Tunneler) stateIn(hist *history.History, since time.Time) Assessment {
 	if AwaitsController(n) {
 		isFailure := func(m *event.Match) bool { return m.Level >= event.LevelWarning && m.LastAt.After(since) }
 		if !slices.ContainsFunc(n.MatchesBetween(l.From, nodes.Never), isFailure) { // it has only just started
-			return Assessment{}
+			return subject.Sign{}
 		}
-		return Assessment{Failing, l.StartLine(), t.Node + " has not authenticated since it last started"}
+		return subject.Fails(l.StartLine(), t.Node+" has not authenticated since it last started")
 	}
 
-	var lost Assessment
+	var lost subject.Sign
 	for _, span := range n.Connections.After(l.From.Add(-1)).OfKind(diagnosis.EdgeRouter) {
 		if !span.Until.IsZero() {
 			continue
@@ -61,8 +61,8 @@ func (t Tunneler) stateIn(hist *history.History, since time.Time) Assessment {
 	}
 
 	// Without its startup, or without info lines, the log may not show every router that it has.
-	if lost.Condition != Failing || l.StartLine() == nil || n.Quiet {
-		return Assessment{}
+	if lost.Condition != subject.Failing || l.StartLine() == nil || n.Quiet {
+		return subject.Sign{}
 	}
 	lost.Says = t.Node + " has lost all of its edge routers"
 	return lost
@@ -75,6 +75,5 @@ func AwaitsController(n *nodes.Node) bool {
 	if n.Kind() == diagnosis.Controller || l == nil || l.StartLine() == nil || l.Shutdown != nil {
 		return false
 	}
-	isUp := func(s *health.Span) bool { return s.State == connection.Up && !s.Time.Before(l.From) }
-	return !n.Quiet && !slices.ContainsFunc(n.Connections, isUp)
+	return !n.Quiet && !n.ConnectedSinceLastStart()
 }

@@ -37,9 +37,6 @@ func describePeriod(st *diagnosis.NodeState, p process.Period, n *nodes.Node, at
 	case p.State == diagnosis.MemberRunning:
 		line = cmp.Or(p.Role.Line, line)
 		describeRunning(st, p, at)
-		if loop := loopBefore(p, n); loop != nil && loop.EndIsAssumed {
-			st.Why += "; " + describeLoop(loop, at)
-		}
 	case p.State == diagnosis.MemberStopped:
 		st.Role = "stopped"
 		st.Why = describeExit(p.Process)
@@ -66,14 +63,6 @@ func describePeriod(st *diagnosis.NodeState, p process.Period, n *nodes.Node, at
 	}
 }
 
-// loopBefore returns the crash loop of the process before that of p, or nil.
-func loopBefore(p process.Period, n *nodes.Node) *process.CrashLoop {
-	if p.Process == nil {
-		return nil
-	}
-	return n.Periods.At(p.Process.From.Add(-1)).Loop()
-}
-
 // describeRunning sets the role of a node that runs, or that ran when it was last seen.
 func describeRunning(st *diagnosis.NodeState, p process.Period, at time.Time) {
 	role := p.Role
@@ -95,6 +84,8 @@ func describeRunning(st *diagnosis.NodeState, p process.Period, at time.Time) {
 
 	if st.CrashLoop != nil {
 		st.Why += "; " + describeLoop(p.Loop(), at)
+	} else if p.Process != nil && p.Process.OpenLoop() != nil {
+		st.Why += "; " + describeLoop(p.Process.OpenLoop(), at)
 	}
 
 	switch lastLine := "as of its last log line at " + timeSeenFrom(p.LastSeen, at); {

@@ -80,8 +80,8 @@ func TestFollowUp_Connection(t *testing.T) {
 
 func TestFollowUp_Process(t *testing.T) {
 	check(t, "er1: 07:00 router-starts er1, 09:00 fatal",
-		row{"the next one stays up", "er1: 09:05 router-starts er1, 09:05..09:15/10s router-runs", "mended", "er1 started, stayed up"},
-		row{"it has only just started", "er1: 09:05 router-starts er1", "too-early", "a start of er1"},
+		row{"the next one stays up", "er1: 09:05 router-starts er1, 09:05..09:15/10s router-runs", "mended", "er1 worked again"},
+		row{"it has only just started", "er1: 09:05 router-starts-alone er1 7", "too-early", "a start of er1"},
 		row{"it crashes again", "er1: 09:05 router-starts er1, 09:08 fatal", "still-there", "09:08"},
 	)
 	check(t, "ctrl1: 09:00 controller-starts ctrl1, 09:00:01 controller-port-in-use",

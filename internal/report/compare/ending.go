@@ -11,6 +11,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/model/health"
 	"zlog/internal/model/status"
+	"zlog/internal/model/subject"
 	"zlog/internal/report/summary"
 )
 
@@ -49,7 +50,9 @@ func (in *incident) proof() *fate {
 	if in.subjectsWork() {
 		return &fate{Status: diagnosis.Fixed, Line: in.cite(in.state.Line, in.state.Says)}
 	}
-	if in.state.Condition == status.Failing && in.refutation() == nil {
+	isPending := func(s status.Subject) bool { return status.Of(in.current.History, s, in.since).IsPending() }
+	isOpen := in.state.Condition == subject.Failing || slices.ContainsFunc(in.processes(), isPending)
+	if isOpen && in.refutation() == nil {
 		return nil
 	}
 	return in.repairProof()
@@ -58,7 +61,7 @@ func (in *incident) proof() *fate {
 // subjectsWork reports whether, for example, the service that failed until 09:10 is dialed at 09:11. A good start does
 // not count if the new process logs the same error.
 func (in *incident) subjectsWork() bool {
-	if in.state.Condition != status.Working {
+	if in.state.Condition != subject.Working {
 		return false
 	}
 	return len(in.processes()) == 0 || in.repeat == nil || in.repeat.LastAt.Before(in.state.Line.At)
@@ -142,7 +145,7 @@ func (in *incident) isAtSamePlace(d *diagnosis.Diagnosis) bool {
 
 // endsFailing reports whether a subject failed in the last minutes of the logs, and has not worked since.
 func (in *incident) endsFailing() bool {
-	return in.state.Condition == status.Failing && in.isInLast(health.DefaultLimit, in.state.Line.LastAt)
+	return in.state.Condition == subject.Failing && in.isInLast(health.DefaultLimit, in.state.Line.LastAt)
 }
 
 // isInLast reports whether a time is after the earlier report, and within a period of the end of the logs.
@@ -156,7 +159,7 @@ func (in *incident) lastFailedAt() time.Time {
 	if in.repeat != nil {
 		last = event.Later(last, in.repeat.LastAt)
 	}
-	if in.state.Condition == status.Failing {
+	if in.state.Condition == subject.Failing {
 		last = event.Later(last, in.state.Line.LastAt)
 	}
 	if d := in.lastFinding(); d != nil {
@@ -182,7 +185,7 @@ func (in *incident) loggedAfter(at time.Time) time.Duration {
 // mayPersistInSilence reports whether the errors may have stopped without a repair, as when users give up dialing.
 func (in *incident) mayPersistInSilence() bool {
 	if in.hasLastingClaim() || in.needsOwnSuccess() || in.sequel(isOpen) != nil ||
-		in.state.Condition == status.Failing {
+		in.state.Condition == subject.Failing {
 		return true
 	}
 	if in.rules.Diagnosis(in.was.ID) != nil && in.outlastsActivity() {

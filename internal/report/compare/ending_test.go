@@ -19,7 +19,7 @@ func TestFollowUp_StartupFailure(t *testing.T) {
 		more   = before + ", 09:06 tun-missing, 09:07 "
 	)
 	check(t, before,
-		row{"a process works", more + "tunneler-starts anna er1, 09:11:30 tunneler-runs", "mended", ""},
+		row{"a process works", more + "tunneler-starts anna er1, 09:18 tunneler-runs", "mended", ""},
 		row{"the next fails too", more + "tun-missing", "still-there", ""},
 	)
 }

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/status"
+	"zlog/internal/model/subject"
 	"zlog/internal/report/summary"
 )
 
@@ -24,7 +25,7 @@ type incident struct {
 	sequels []*diagnosis.Diagnosis // the current incidents that continue it
 	since   time.Time              // its last failure, in either report
 	repeat  *event.Match           // the last of its messages after the earlier report, or nil
-	state   status.Assessment      // of its subjects, after since
+	state   subject.Sign           // of its subjects, after since
 	lacking []status.Subject       // the subjects that no line shows to work
 }
 
@@ -141,7 +142,7 @@ func (in *incident) sequel(holds func(*diagnosis.Diagnosis) bool) *diagnosis.Dia
 func (in *incident) leavesConnectionDown(sequel *diagnosis.Diagnosis) bool {
 	return slices.ContainsFunc(sequel.Identity().Connections, func(c diagnosis.FailedConnection) bool {
 		return !slices.Contains(in.identity.Connections, c) &&
-			status.Of(in.current.History, status.Connection(c), in.earlierEnd).Condition == status.Failing
+			status.Of(in.current.History, status.Connection(c), in.earlierEnd).Condition == subject.Failing
 	})
 }
 

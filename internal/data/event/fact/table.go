@@ -38,12 +38,12 @@ var (
 	SilentLoop = declare("silent-loop", "A router or client keeps exiting silently",
 		values("times"), oneOf("spread", "yes"))
 
-	StayedUp = declare("stayed-up", "A silent loop ended")
+	StayedUp = declare("stayed-up", "A later process works")
 
 	StayedDown = declare("stayed-down", "The log ends with an exit, and nothing shows a restart", exit,
 		values("id"))
 
-	CameUp = declare("came-up", "A process completed startup or ran for a minute", values("id for"))
+	CameUp = declare("came-up", "A controller started, and works", values("id for"))
 
 	StartStuck = declare("start-stuck",
 		"A process never opened its storage, which another with its ID holds", values("id"))

@@ -12,6 +12,7 @@ import (
 	"zlog/internal/model/dial"
 	"zlog/internal/model/health"
 	"zlog/internal/model/status"
+	"zlog/internal/model/subject"
 	"zlog/rules"
 )
 
@@ -135,13 +136,13 @@ func (c *Open) failingServices(dials *dial.Network) (tallies []diagnosis.DialTal
 			continue
 		}
 
-		subject := status.Service{Name: service}
+		dialed := status.Service{Name: service}
 		if c.Client != nil {
-			subject.Clients = []string{c.Client.Name}
+			dialed.Clients = []string{c.Client.Name}
 		}
-		state := status.Of(c.Scope.History, subject, c.Scope.Since)
+		state := status.Of(c.Scope.History, dialed, c.Scope.Since)
 		isOld := c.Scope.History.End().Sub(period.Last) > health.DemandPatience
-		if state.Condition != status.Failing || isOld && !lastedMinutes(dials, period.Failures) {
+		if state.Condition != subject.Failing || isOld && !lastedMinutes(dials, period.Failures) {
 			continue
 		}
 
@@ -268,7 +269,7 @@ func (c *Open) isOpen(e health.Outage) bool {
 	hist := c.Scope.History
 	peer := c.Scope.Peer(last)
 	isStopped := func(stop diagnosis.Stop) bool { return stop.Node == last.Node || stop.Node == peer }
-	works := func(s status.Subject) bool { return status.Of(hist, s, e.Last).Condition == status.Working }
+	works := func(s status.Subject) bool { return status.Of(hist, s, e.Last).Condition == subject.Working }
 	if slices.ContainsFunc(hist.Stopped(""), isStopped) || works(status.Process{Node: last.Node}) {
 		return false
 	}

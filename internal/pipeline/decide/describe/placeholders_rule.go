@@ -106,8 +106,8 @@ func unlessBound(name string, value func(*finding.Linked) string) func(*finding.
 }
 
 func nodesExited(c *finding.Linked) string {
-	if inc := c.Incident; inc != nil && inc.Loop.Count > 0 {
-		return nodeSubject(c.Scope, inc.CrashingNode) + " keeps exiting"
+	if c.RestartsSlowly() {
+		return nodeSubject(c.Scope, c.Process.Line.Node) + " keeps exiting"
 	}
 	return nodeSubject(c.Scope, textutil.And(c.Nodes)) + " exited"
 }

@@ -5,6 +5,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/process"
 	"zlog/internal/pipeline/decide/finding"
 )
 
@@ -28,7 +29,9 @@ func TestOtherNodes(t *testing.T) {
 
 func TestFindings_NamelessNode(t *testing.T) {
 	// The count is followed by the zero time.
-	keepsExiting := func(c *finding.Linked) { c.Incident.CrashingNode, c.Incident.Loop.Count = "c1", 4 }
+	keepsExiting := func(c *finding.Linked) {
+		c.Process.Line, c.Loop = &event.Match{Node: "c1"}, &process.CrashLoop{Count: 4, IsSlow: true}
+	}
 	check(t, []row{
 		{"a headline gives its kind", described("failed 0", asRule("exited")).Headline, "Controller exited"},
 		{"a summary does not name its file", mentioned(described("failed 0", asRule("counted")).Summary), "1"},

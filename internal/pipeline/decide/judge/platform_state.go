@@ -8,7 +8,6 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
-	"zlog/internal/data/event/effect"
 	"zlog/internal/input/streams"
 	"zlog/internal/model/nodes"
 	"zlog/internal/pipeline/decide/finding"
@@ -18,7 +17,7 @@ import (
 // withPlatformState corrects the successes around the last exit of a container by its present state.
 func (j *judge) withPlatformState(successes []time.Time, exit *event.Match) []time.Time {
 	// Every turn of a loop logs a start. Kubernetes keeps the logs of only two runs, so its own count shows a loop.
-	if exit.Capture(capture.Looping) != "" || exit.Effect == effect.ServiceExited && j.mayExitAgain(exit) {
+	if exit.Capture(capture.Looping) != "" {
 		return generic.Filter(successes, func(at time.Time) bool { return at.Before(exit.LastAt) })
 	}
 
@@ -31,20 +30,6 @@ func (j *judge) withPlatformState(successes []time.Time, exit *event.Match) []ti
 		return slices.Insert(slices.Clone(successes), i, restarted)
 	}
 	return successes
-}
-
-// mayExitAgain reports whether the start after an exit is one more turn of a loop that only a supervisor logs. A unit
-// without a node has no lifetimes, so there it is enough that the log ends soon afterward.
-func (j *judge) mayExitAgain(exit *event.Match) bool {
-	n := j.History.Node(exit.Node)
-	if n == nil {
-		return false
-	}
-	if n.IsAboutOtherUnit(exit) {
-		return n.Last.Sub(exit.LastAt) <= event.Nearby
-	}
-	last := n.LastLifetime()
-	return last != nil && last.Launch != nil && last.Loop != nil
 }
 
 // isRequestedExit reports whether m would be harmless at a shutdown, and is about one that only systemd logs.

@@ -26,6 +26,7 @@ type retryPolicy struct {
 
 	acceptances []string // like success, but each of their lines is about one terminator; see acceptanceTimes
 
+	everyStart   bool // each process does the operation as it starts
 	isConnection bool // see rules.Set.IsOwnConnection
 
 	// See health.Retries.
@@ -42,6 +43,7 @@ func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
 	p.Granted = sig.Layer == diagnosis.BindLayer
 	if op := s.Operation(sig.Operation); op != nil {
 		p.success = op.Success
+		p.everyStart = op.EveryStart
 		p.IsControl = op.Layer == diagnosis.ControlLayer
 		p.IsAPI = op.Layer == diagnosis.APILayer
 		p.NeedsLogin = s.NeedsLogin(sig)
@@ -149,6 +151,9 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 		if isSingleStall(lines) && slices.Equal(j.mayBeStalled(lines[0]), []string{node}) {
 			successes = slices.Concat(successes, j.workTimes(node))
 			slices.SortFunc(successes, time.Time.Compare)
+		}
+		if p.everyStart {
+			successes = slices.SortedFunc(slices.Values(slices.Concat(successes, j.goodStartsBetween(lines))), time.Time.Compare)
 		}
 		if p.Once && p.IsAPI {
 			successes = j.withoutEarlySuccesses(p.success, successes, lines)

@@ -35,14 +35,6 @@ func TestSupersededAfter(t *testing.T) {
 	})
 }
 
-func TestIsStillDown_CrashLoop(t *testing.T) {
-	check(t, func(s *scenario) any { return s.net.isStillDown(s.failures()[0]) }, []row{
-		{"a start within the loop is no recovery", "a process 10.1-19.1 c1> resolved=20" + crashLoop, "true"},
-		{"the loop began later", "a process 1 c1> resolved=2" + crashLoop, "false"},
-		{"the process stayed up", "a process 10.1-20.1 c1> resolved=21; c1 boots 21; c1 leads 21.1; c1 logs 22-60" + crashLoop, "false"},
-	})
-}
-
 func TestExitedAtLayer(t *testing.T) {
 	check(t, func(s *scenario) any {
 		s.linked[0].LastLine().Level = event.LevelFatal

@@ -103,7 +103,6 @@ func TestDate_RecoveryByRestartOrClock(t *testing.T) {
 	check(t, dated, []row{
 		{"a restart frees a resource", "a host 10 r1> memory; r1 starts 15; r1 logs 60", "resolved 10-15"},
 		{"no restart", "a host 10 r1> memory; r1 logs 60", "ongoing 10-"},
-		{"the log ends soon after the restart", "a host 10 r1> memory; r1 starts 15; r1 logs 30", "ongoing 10-"},
 		{"failures follow the restart", "a host 10 r1> memory; z link 25 r1>; r1 starts 15; r1 logs 60", "ongoing 10-"},
 		{"one of two nodes restarts", "a host 10 r1,r2> memory; r1 starts 15; r1 logs 60", "ongoing 10-"},
 		{"a restart fixes no other error", "a host 10 r1>; r1 starts 15; r1 logs 60", "ongoing 10-"},

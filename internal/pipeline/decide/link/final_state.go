@@ -7,24 +7,17 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/status"
+	"zlog/internal/model/subject"
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// isStillDown reports whether an observer of f is down at the end of the logs, although a success line ended f. Every
-// turn of a crash loop logs a start. And not every failed attempt names its controller, so the reconnect to one
-// controller seems to end the failures toward all.
+// isStillDown reports whether the process of f, or a control channel of it, is down at the end of the logs. Not every
+// failed attempt names its controller, so the reconnect to one controller seems to end the failures toward all.
 func (n *network) isStillDown(f *finding.Failure) bool {
 	if f.LastOccurrence().Status != diagnosis.Resolved {
-		return false
+		return f.Of.Process.Condition == subject.Failing
 	}
-
-	isFailing := func(s status.Subject) bool { return status.Of(n.History, s, time.Time{}).Condition == status.Failing }
-	return slices.ContainsFunc(f.Observers.Names(), func(name string) bool {
-		if f.Own {
-			return isFailing(status.Process{Node: name}) && n.isInLastLoop(name, f)
-		}
-		return f.Layer == diagnosis.ControlLayer && n.hasLostControlChannel(name)
-	})
+	return !f.Own && f.Layer == diagnosis.ControlLayer && slices.ContainsFunc(f.Observers.Names(), n.hasLostControlChannel)
 }
 
 // hasLostControlChannel reports whether a control channel of a node is down at the end of the logs.
@@ -33,18 +26,12 @@ func (n *network) hasLostControlChannel(name string) bool {
 	return len(status.OfAll(n.History, channels, time.Time{}).Failing) > 0
 }
 
-// isInLastLoop reports whether the crash loop in which the log of a node ends had begun by the end of f.
-func (n *network) isInLastLoop(node string, f *finding.Failure) bool {
-	loop := n.History.Node(node).LastPeriod().Loop()
-	return loop != nil && loop.From.Sub(f.Last) <= event.Nearby
-}
-
 // unrecoveredDial returns the last failed dial of an incident whose service is failing at the end of the logs, or the
 // zero time. If the service failed again later, that dial belongs to another incident.
 func (n *network) unrecoveredDial(g *group) (last time.Time) {
 	for _, name := range g.Services.Names() {
 		state := status.Of(n.History, status.Service{Name: name}, g.start)
-		if state.Condition == status.Failing && state.Line.LastAt.Sub(g.last) <= event.Simultaneous {
+		if state.Condition == subject.Failing && state.Line.LastAt.Sub(g.last) <= event.Simultaneous {
 			last = event.Later(last, state.Line.LastAt)
 		}
 	}

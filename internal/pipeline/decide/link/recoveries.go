@@ -17,6 +17,7 @@ import (
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
 	"zlog/internal/model/status"
+	"zlog/internal/model/subject"
 	"zlog/internal/pipeline/decide/finding"
 )
 
@@ -80,8 +81,7 @@ func lastLines(lines []*event.Match, key func(*event.Match) string) []*event.Mat
 
 func nodeOf(m *event.Match) string { return m.Node }
 
-// processRecoveries lists the processes that exited. A start is no proof, because every turn of a restart loop logs
-// one.
+// processRecoveries lists the processes that exited.
 func (n *network) processRecoveries(g *group) (recoveries health.Recoveries) {
 	lead := g.Lead()
 	if !lead.Of.IsExit() && lead.Layer != diagnosis.ProcessLayer {
@@ -96,28 +96,23 @@ func (n *network) processRecoveries(g *group) (recoveries health.Recoveries) {
 
 		e := health.Recovery{Name: node.Name, IsNeeded: !isClient(node)}
 		failed := event.Earlier(last.LastAt, endOf(lead)) // a rule also quotes later lines
-		if e.Line = cmp.Or(n.laterSuccess(g, last), n.firstWork(node, failed)); e.Line != nil {
-			e.Status = health.Back
+		switch sign := node.Process.After(failed.Add(-event.Simultaneous)); {
+		case sign.Condition == subject.Working:
+			e.Status, e.Line = health.Back, cmp.Or(n.laterSuccess(g, last), sign.Line)
+			if finding.IsBareStart(e.Line.Effect) { // the proof is that it stayed up, which no line shows
+				start := *e.Line
+				start.Text = ""
+				e.Line, e.Says = &start, sign.Says
+			}
 			n.noteAbsence(&e, e.Line.At)
-		} else if n.hasStayedDown(node, g.start, failed) {
+		case sign.Condition == subject.Failing:
 			e.Status = health.Missing
+		case sign.Line == nil && n.laterSuccess(g, last) != nil: // the process never exited
+			e.Status, e.Line = health.Back, n.laterSuccess(g, last)
 		}
 		recoveries = append(recoveries, n.unlessRetired(e, failed, false))
 	}
 	return recoveries
-}
-
-// hasStayedDown reports whether a process that was failing from start to failed is down at the end, and has not run in
-// between. After a run that lasted, or that was stopped in order, an exit is another fault.
-func (n *network) hasStayedDown(node *nodes.Node, start, failed time.Time) bool {
-	for _, l := range node.Lifetimes {
-		lasted := l.To.Sub(l.From)
-		wasOrderly := l.Shutdown != nil && lasted > event.Nearby
-		if l.From.After(failed) && (lasted > event.Unrelated || wasOrderly) {
-			return false
-		}
-	}
-	return status.Of(n.History, status.Process{Node: node.Name}, start.Add(-1)).Condition == status.Failing
 }
 
 func isClient(node *nodes.Node) bool {
@@ -153,9 +148,9 @@ func (n *network) memberRecoveries(g *group) (recoveries health.Recoveries) {
 
 	for _, name := range cluster.Names(disruption.Members) {
 		e := health.Recovery{Name: name}
-		if state := status.Of(n.History, status.Member{Name: name}, g.start); state.Condition == status.Working {
+		if state := status.Of(n.History, status.Member{Name: name}, g.start); state.Condition == subject.Working {
 			e.Line, e.Says = state.Line, state.Says
-		} else if node := n.History.Node(name); node != nil && state.Condition == status.Unknown {
+		} else if node := n.History.Node(name); node != nil && state.Condition == subject.Unknown {
 			e.Line = n.firstWork(node, g.Lead().Start) // an idle cluster applies no entries
 		}
 		if e.Line != nil {

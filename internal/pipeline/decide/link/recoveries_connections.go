@@ -113,7 +113,7 @@ func (n *network) recoveryOf(node *nodes.Node, drops ...*health.Span) health.Rec
 		case e.Line == nil && s.State == connection.Up:
 			e.Status, e.Line = health.Back, n.proofOfSpan(writer, s)
 		case e.Line == nil && s.State == connection.Removed:
-			e.Status, e.Line, e.Says = health.Retired, successOf(writer, s), "The connection was removed"
+			e.Status, e.Line, e.Says = health.Retired, s.SuccessLine(writer.Name), "The connection was removed"
 		case e.Line != nil && e.Status != health.Retired && s.Time.Sub(e.Line.At) <= event.Unrelated:
 			n.noteDrop(&e, writer, s)
 		}
@@ -190,18 +190,9 @@ func (n *network) proofOfSpan(node *nodes.Node, up *health.Span) *event.Match {
 				break
 			}
 			if s.State == connection.Up && s.Peer == node.Name && s.Success != nil {
-				return successOf(controller, s)
+				return s.SuccessLine(controller.Name)
 			}
 		}
 	}
-	return successOf(node, up)
-}
-
-// successOf returns the line with which a span of a node began, on the common clock.
-func successOf(node *nodes.Node, s *health.Span) *event.Match {
-	line := *cmp.Or(s.Success, &event.Match{Source: s.Source, Line: s.Line})
-	line.Node = cmp.Or(s.Witness, node.Name)
-	line.At, line.LastAt = s.Time, s.Time
-	line.Count = 1
-	return &line
+	return up.SuccessLine(node.Name)
 }

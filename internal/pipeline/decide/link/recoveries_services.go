@@ -11,6 +11,7 @@ import (
 	"zlog/internal/model/dial"
 	"zlog/internal/model/health"
 	"zlog/internal/model/status"
+	"zlog/internal/model/subject"
 )
 
 // hostRecoveries lists each host that failed to reach the backend server of a service, if that has several hosts.
@@ -61,7 +62,7 @@ func (n *network) serviceRecoveries(g *group) (recoveries health.Recoveries) {
 
 		// Too few dials may have failed again to be an incident of their own.
 		after := event.Later(g.last, cmp.Or(e.Line, &event.Match{}).At).Add(event.Nearby)
-		if state := status.Of(n.History, status.Service{Name: service}, after); state.Condition == status.Failing {
+		if state := status.Of(n.History, status.Service{Name: service}, after); state.Condition == subject.Failing {
 			e.NoteRelapse(state.Line.LastAt, "The last dial to "+service+" failed again")
 		}
 		recoveries = append(recoveries, e)

@@ -1,0 +1,61 @@
+package process
+
+import (
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/model/subject"
+)
+
+// A process has stayed up once it has run for minStableRun, and for stableFactor times as long as any in the loop before
+// it. The kubelet resets its back-off after the same ten minutes (pkg/kubelet/kubelet.go). Another crash may well follow
+// a run of maxLoopRun, but it is no current outage.
+const (
+	minStableRun = 10 * time.Minute
+	stableFactor = 2
+	maxLoopRun   = 7 * 24 * time.Hour
+)
+
+// JudgeRun returns what a run shows about a process that had failed. longest is the longest run of the loop before it,
+// or 0. This is the only test of whether a process has stayed up.
+func JudgeRun(run, longest time.Duration) subject.Condition {
+	switch {
+	case run >= min(maxLoopRun, max(minStableRun, stableFactor*longest)):
+		return subject.Working
+	case run > longest+event.Simultaneous:
+		return subject.Unknown
+	}
+	return subject.Failing
+}
+
+// Condition returns what the run of a process shows about the failures before it. Its first work ends a single exit or
+// a refused start. Every turn of a loop may do some work, so only staying up ends one.
+func (l *Lifetime) Condition(hasWorked bool) subject.Condition {
+	switch {
+	case l.Failed:
+		return subject.Failing
+	case hasWorked && l.OpenLoop() == nil:
+		return subject.Working
+	case l.follows != nil:
+		return JudgeRun(l.ran, l.follows.longestRun)
+	case JudgeRun(l.ran, 0) == subject.Working:
+		return subject.Working
+	}
+	return subject.Unknown
+}
+
+// hasOutlived reports whether a process ends a loop, by staying up or by getting past the fault behind it.
+func (l *Lifetime) hasOutlived(loop *CrashLoop) bool {
+	return l.gotFurther || JudgeRun(l.ran, loop.longestRun) == subject.Working
+}
+
+// Ran returns for how long the process ran. If the lifetime stands for several turns of a loop, that is their mean.
+func (l *Lifetime) Ran() time.Duration { return l.ran }
+
+// OpenLoop returns the loop, fast or slow, that the process follows and has not ended, or nil.
+func (l *Lifetime) OpenLoop() *CrashLoop {
+	if l.follows == nil || l.follows.Count < MinLoopCrashes || l.hasOutlived(l.follows) {
+		return nil
+	}
+	return l.follows
+}
