@@ -70,6 +70,7 @@ def score(options, label: pathlib.Path) -> tuple[bool, list[str], str]:
 def generate(options, incident: str) -> list[pathlib.Path]:
     seeds = f"{options.seeds[0]}-{options.seeds[-1]}"
     flags = {"only": options.only.pattern, "extra": options.extra, "flavor": options.flavor, "out": options.out}
+    flags["version"] = options.version
     return [folder / "case.yaml" for folder in cli.generate_networks(seed=seeds, incident=incident, **flags)]
 
 
@@ -79,6 +80,7 @@ def add_options(parser):
     parser.add_argument("--incident", action="append", help="see gen-network; may be repeated")
     parser.add_argument("--extra", type=cli.existing, metavar="PATH", help="see gen-network")
     parser.add_argument("--flavor", help="see gen-network")
+    parser.add_argument("--version", help="see gen-network")
     parser.add_argument("--max-alarms", type=int, metavar="N", help="exit with 1 if more healthy cases are wrong")
 
 

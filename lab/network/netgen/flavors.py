@@ -35,7 +35,45 @@ def quiet_redial(entries):
             yield t, statement, text, fields
 
 
-FLAVORS = {"warn": warn, "quiet-redial": quiet_redial}
+REWORDED = [
+    (re.compile(old), new)
+    for old, new in [
+        # C SDK 1.19.2 names the service only in the prefix, which has a circuit ID or "-" in place of a marker.
+        (r"^(conn\[[\d.]+)/[\w.-]+/", r"\1/-/"),
+        (r"no suitable edge router for service\[.*?\]", "no suitable edge router for service"),
+        (r"(failed to establish connection|cannot connect) to service\[.*?\]", r"\1"),
+        (r"(failed to get '\w+' session) for service\[.*?\]", r"\1 "),
+        (r"(failed to get session) for service\[.*?\]", r"\1"),
+        # systemd 259
+        (
+            "A process of this unit has been killed by the OOM killer",
+            "The kernel OOM killer killed some processes in this unit",
+        ),
+        # OpenZiti 1.6.23 and 2.0.8
+        ("router disabled, disconnecting router", "router disabled, disconnected router"),
+    ]
+]
+ABORTED = "software caused connection abort"
+
+
+def latest(entries):
+    """The wording of the releases in pack/shared/releases.yaml. Behavior and version numbers do not change."""
+    reason = ABORTED
+    for t, statement, text, fields in entries:
+        for old, new in REWORDED:
+            text = old.sub(new, text)
+        if "/transport/" in statement.place and "_context" in fields:  # from 1.6.21 and 2.0.6
+            rest = {key: value for key, value in fields.items() if key != "_context"}
+            fields = {"channel": "transport.tls", "endpoint": fields["_context"], **rest}
+        # From C SDK 1.20.1, a request to the controller fails with the reason that tlsuv has just logged.
+        if statement == s.C_HANDSHAKE_FAILED:
+            reason = text.rpartition("TLS handshake failed: ")[2]
+        elif statement.language == "c" and not text.startswith("ch["):
+            text = text.replace(ABORTED, reason)
+        yield t, statement, text, fields
+
+
+FLAVORS = {"warn": warn, "quiet-redial": quiet_redial, "latest": latest}
 
 
 def apply(net, name):

@@ -1,4 +1,4 @@
-"""Turn the lines of OpenZiti 1.6.8 into those of 2.0.3 or 2.1.0-pre2.
+"""Turn the lines of OpenZiti 1.6.8 into those of 2.0.3 or 2.1.0-pre4.
 
 What differs is the control channel, the lines of a shutdown and of an applied write, and in 2.1 peer dialing and the
 slog format. Tunnelers and SDKs are unchanged, and connect-v2 is not simulated.
@@ -40,7 +40,7 @@ class Release:
 
     def __init__(self, version):
         self.is_21 = version == "2.1"
-        self.channel = "github.com/openziti/channel/" + ("v5@v5.0.27" if self.is_21 else "v4@v4.3.11")
+        self.channel = "github.com/openziti/channel/" + ("v5@v5.0.40" if self.is_21 else "v4@v4.3.11")
         ch = s._go(self.channel)
         if self.is_21:
             self.numbers = {"v1.6.8": "v2.1.0", "v1.6.9": "v2.1.1"}
@@ -62,11 +62,20 @@ class Release:
         place = statement.place.replace("openziti/ziti/", "openziti/ziti/v2/", 1)
         return statement._replace(place=place.replace("github.com/openziti/channel/v4@v4.2.28", self.channel))
 
+    def restructure(self, t, statement, text, fields):
+        """Move the values of a channel's message to fields, as channel 5.0.40 does."""
+        if not self.is_21 or "/channel/" not in statement.place:
+            return t, statement, text, fields
+        fields = {key.removeprefix("_"): value for key, value in fields.items()}
+        if found := re.fullmatch(r"(.*) (?:for|from) \[(\S+)\] \((.*)\)", text):
+            text, fields = found[1], dict(fields, address=found[2], error=found[3])
+        return t, statement, text, fields
+
     def apply(self, net):
         for node in net.nodes:
             node.entries = [
                 (t, self.relocate(st), self.renumber(text), {k: self.renumber(v) for k, v in fields.items()})
-                for t, st, text, fields in list(convert(node, self))
+                for t, st, text, fields in [self.restructure(*entry) for entry in convert(node, self)]
             ]
 
 
