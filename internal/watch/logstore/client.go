@@ -164,7 +164,7 @@ func (e *statusError) exceedsBucketLimit() bool { return e.errorType == "too_man
 //
 //	rpc error: code = ResourceExhausted desc = grpc: received message larger than max (5066121 vs. 4194304)
 func (e *statusError) exceedsMessageSize() bool {
-	return strings.Contains(e.text, "message larger than max")
+	return strings.Contains(e.text, "larger than max")
 }
 
 func (e *statusError) Error() string {
