@@ -293,7 +293,7 @@ func TestStackSample_ShowsKnownBug(t *testing.T) {
 		must(t, os.WriteFile(input, []byte(archiveFiles{name: blocked}.zip(t)), 0o600))
 		expectExit(t, exitOK, "bundle", input, "-o", ticket)
 		for _, path := range []string{input, ticket} {
-			if out := expectExit(t, exitFound, path); !strings.Contains(out, "defect-edge-1350") {
+			if out := expectExit(t, exitFound, path); !strings.Contains(out, "openziti/edge#1350") {
 				t.Errorf("%s in %s:\n%s", name, filepath.Base(path), out)
 			}
 		}

@@ -10,6 +10,9 @@ import (
 	"sync"
 
 	"github.com/spf13/cobra"
+
+	"zlog/internal/pipeline/builtin"
+	"zlog/rules"
 )
 
 // releaseVersion is set by the linker in release builds.
@@ -77,14 +80,27 @@ func (b buildInfo) String() string {
 
 func versionCommand(e *env) *cobra.Command {
 	c := &cobra.Command{
-		Use: "version", Short: "Print the version", Args: cobra.NoArgs,
+		Use: "version", Short: "Print the version, and the releases that the rules cover", Args: cobra.NoArgs,
 		Example: "  zlog version\n  zlog version -o json",
 	}
 
 	formats := addOutputFlags(c, "text", "text", "json")
 	c.RunE = func(*cobra.Command, []string) error {
-		return e.writeJSONOrTextPerFlags(formats, thisBuild(), func() error {
-			_, err := fmt.Fprintln(e.out, thisBuild())
+		set, err := builtin.Load(e.pack, nil)
+		if err != nil {
+			return err
+		}
+
+		info := struct {
+			buildInfo
+			Covers []rules.Coverage `json:"covers"`
+		}{thisBuild(), set.Coverage()}
+		return e.writeJSONOrTextPerFlags(formats, info, func() error {
+			text := thisBuild().String() + "\nThe rules cover releases up to:\n"
+			for _, c := range info.Covers {
+				text += fmt.Sprintf("  %s %s\n", c.Product, strings.Join(c.Latest, ", "))
+			}
+			_, err := fmt.Fprint(e.out, text)
 			return err
 		})
 	}

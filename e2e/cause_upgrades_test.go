@@ -300,8 +300,8 @@ func TestUpgrade_CrossesOnlyLaterBreakingChanges(t *testing.T) {
 		{name: "controller from 1.1", log: controller("v1.1.15"), want: `snapshot-db.*SANs.*to 1\.6 before`, not: `trustDomain`},
 		{name: "controller from 1.6", log: controller("v1.6.8"), want: `snapshot-db.*one controller.*the routers`, not: `SANs include`},
 		{name: "controller from 2.0", log: controller("v2.0.3"), want: `upgrade to the latest`, not: `1\.x|snapshot-db`},
-		{name: "router from 1.6", log: router("v1.6.8"), want: `latest patch release of OpenZiti 2\.0.*controllers first`},
-		{name: "router patch", log: router("v2.0.0"), want: `2\.0\.1 or a later patch`, not: `controllers first|snapshot-db`},
+		{name: "router from 1.6", log: router("v1.6.8"), want: `2\.0\.9 or a later patch release.*controllers first`},
+		{name: "router patch", log: router("v2.0.0"), want: `2\.0\.9 or a later patch release, which includes the fix from 2\.0\.1`, not: `controllers first|snapshot-db`},
 	}, "--verbose")
 }
 

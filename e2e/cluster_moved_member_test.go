@@ -26,7 +26,7 @@ func TestMovedMember_StepsSpareLeaderAndKeepSuffrage(t *testing.T) {
 		var later []diagnosis.Step
 		if i := zlogtest.StepWith(d.Remediation, "later, first start or add voters"); i >= 0 {
 			later = zlogtest.PartsOf(d.Remediation, d.Remediation[i].Number)
-			zlogtest.CheckText(t, zlogtest.StepsText(later), `a majority runs without it.*while the controller leads.*cluster add `, "")
+			zlogtest.CheckText(t, zlogtest.StepsText(later), `a majority of the voters runs without it.*while the controller leads.*cluster add `, "")
 		}
 
 		var got []string

@@ -2,6 +2,7 @@ package parser
 
 import (
 	"bytes"
+	"strconv"
 	"strings"
 
 	"zlog/internal/data/event"
@@ -160,6 +161,9 @@ func parseDump(ev *event.Event) {
 	}
 	if size := pileUpLine().FindStringSubmatch(ev.Text[max(0, len(ev.Text)-64):]); size != nil {
 		ev.Add(pileUpField, size[1])
+	}
+	if minutes := lockWaitMinutes([]byte(ev.Text[:min(len(ev.Text), maxCountedBytes)])); minutes > 0 {
+		ev.Add(lockWaitField, strconv.Itoa(minutes))
 	}
 	ev.Add("stack", ev.Text[:min(len(ev.Text), maxStackBytes)])
 	ev.Msg = strings.ToValidUTF8(ev.Msg, "\uFFFD")

@@ -4,7 +4,9 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
+	"strconv"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
@@ -12,7 +14,7 @@ import (
 
 // A leak or a deadlock shows in a dump as many goroutines with the same stack. The parser keeps only the start of a
 // dump, so it counts the stacks as they pass, and emits each pile-up as an event of its own: the stack of the first of
-// its goroutines, and a last line with their number.
+// its goroutines, and a last line with their number. It also emits the stacks that have waited longest for a mutex.
 
 const (
 	minPileUp = 500 // goroutines; an idle controller or router has fewer than that in all
@@ -21,9 +23,10 @@ const (
 	maxPerConnection = 1.5
 
 	maxPileUps       = 3    // per dump
+	maxLockWaits     = 20   // per dump; in a deadlock, one of the longest waits is that of the lock's holder
 	maxStacks        = 1024 // distinct stacks that are counted
 	maxIDs           = 1024 // a dump starts with its oldest goroutines, which the next dump repeats
-	maxCountedBytes  = 4 << 10
+	maxCountedBytes  = 8 << 10
 	pileUpLineFormat = "\n...%d goroutines have this stack"
 )
 
@@ -31,6 +34,28 @@ const (
 const pileUpField = "goroutines"
 
 var pileUpLine = textutil.LazyRegexp(`\n\.\.\.(\d+) goroutines have this stack$`)
+
+// lockWaitField is the field of an event that has the minutes for which its goroutine has waited for a mutex.
+const lockWaitField = "lock-wait"
+
+// lockWait matches the start of a stack that has waited at least two minutes for a mutex. Before Go 1.20, the state of
+// that goroutine was semacquire, like that of one in a WaitGroup, so only its first frames tell.
+var lockWait = textutil.LazyRegexp(`^goroutine [^\n\[]*\[(?:sync\.(?:RW)?Mutex\.R?Lock, ([2-9]|\d{2,9}) minutes|` +
+	`semacquire, ([2-9]|\d{2,9}) minutes.*(?:\n(?:runtime\.|sync\.|\s).*)*\nsync\.\(\*(?:RW)?Mutex\))`)
+
+// lockWaitMinutes returns how long the goroutine whose stack begins text has waited for a mutex, or 0 if not for long.
+func lockWaitMinutes(text []byte) int {
+	if header, _, _ := bytes.Cut(text, []byte("\n")); !bytes.Contains(header, []byte(" minutes")) {
+		return 0
+	}
+
+	found := lockWait().FindSubmatch(text)
+	if found == nil {
+		return 0
+	}
+	minutes, _ := strconv.Atoi(string(found[1]) + string(found[2])) // only one group matched
+	return minutes
+}
 
 // stackCount counts the goroutines whose stacks have the same functions.
 type stackCount struct {
@@ -45,6 +70,9 @@ type goroutineCounter struct {
 	connections int
 	ids         map[string]bool
 	earlier     []*stackCount // the pile-ups of a dump that this one was appended to
+
+	longestWait int                   // minutes for which a goroutine has waited for a mutex
+	waiters     map[string]stackCount // the goroutines that have waited that long, by the names of the functions
 
 	current   stackCount // its line is 0 between goroutines
 	functions []byte
@@ -88,6 +116,7 @@ func (c *goroutineCounter) noteID(header []byte) {
 }
 
 func (c *goroutineCounter) endGoroutine() {
+	c.noteLockWait()
 	if known := c.stacks[string(c.functions)]; known != nil {
 		known.count++
 	} else if len(c.functions) > 0 && len(c.stacks) < maxStacks {
@@ -99,6 +128,21 @@ func (c *goroutineCounter) endGoroutine() {
 
 	c.current.line = 0
 	c.functions = c.functions[:0]
+}
+
+func (c *goroutineCounter) noteLockWait() {
+	minutes := lockWaitMinutes(c.current.text)
+	if c.current.line == 0 || minutes == 0 || minutes < c.longestWait {
+		return
+	}
+
+	if minutes > c.longestWait {
+		c.longestWait = minutes
+		c.waiters = map[string]stackCount{}
+	}
+	if _, isKnown := c.waiters[string(c.functions)]; !isKnown && len(c.waiters) < maxLockWaits {
+		c.waiters[string(c.functions)] = stackCount{text: bytes.Clone(c.current.text), line: c.current.line}
+	}
 }
 
 // takePileUps returns the largest pile-ups in order of line, and resets the counter.
@@ -123,23 +167,33 @@ func (c *goroutineCounter) takePileUps() (found []*stackCount) {
 	return found
 }
 
-// emitPileUps emits the pile-ups in the dump that st is holding. Each spans the rest of the dump, so that an excerpt
-// has the same count.
-func (a *recordAssembler) emitPileUps(st *stream) {
+// emitStacks emits the pile-ups and the longest waits for a mutex in the dump that st is holding. Each spans the rest of
+// the dump, so that an excerpt has the same count.
+func (a *recordAssembler) emitStacks(st *stream) {
+	stacks := map[int]string{} // by line
+	st.goroutines.endGoroutine()
+	for _, waiter := range st.goroutines.waiters {
+		if waiter.line != st.line { // the dump's own event has that stack
+			stacks[waiter.line] = string(waiter.text)
+		}
+	}
 	for _, pile := range st.goroutines.takePileUps() {
+		stacks[pile.line] = string(pile.text) + fmt.Sprintf(pileUpLineFormat, pile.count)
+	}
+
+	for _, line := range slices.Sorted(maps.Keys(stacks)) {
 		var ev event.Event
 		st.fillEvent(&ev, a.source.Name, false)
 		a.setProgram(&ev, st, false)
-		ev.Line = pile.line
-		ev.Lines = max(1, st.line+st.lines-pile.line)
+		ev.Line = line
+		ev.Lines = max(1, st.line+st.lines-line)
 		ev.Cut = 0
 		ev.Silence = 0
-
-		a.emit(WithDump(&ev, string(pile.text)+fmt.Sprintf(pileUpLineFormat, pile.count)))
+		a.emit(WithDump(&ev, stacks[line]))
 	}
 }
 
-// isPileUp reports whether e is one of the events of emitPileUps.
-func isPileUp(e *event.Event) bool {
-	return slices.ContainsFunc(e.Fields, func(f event.Field) bool { return f.Key == pileUpField })
+// showsLeakOrHang reports whether e is a pile-up or a long wait for a mutex.
+func showsLeakOrHang(e *event.Event) bool {
+	return slices.ContainsFunc(e.Fields, func(f event.Field) bool { return f.Key == pileUpField || f.Key == lockWaitField })
 }

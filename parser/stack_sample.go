@@ -19,9 +19,9 @@ func isStackSample(kind evidence.Kind, head []byte) bool {
 	return kind == evidence.KindStackSample || kind.IsUnused() && isGoroutineHeader(first)
 }
 
-// showsKnownBug reports whether a stack sample has a known bug or a pile-up and so must be read as a log, and returns
-// the reader to continue with. Any other sample is no sign of a problem, although it looks like a crash. ReadRaw cannot
-// tell, so it returns them all.
+// showsKnownBug reports whether a stack sample has a known bug, a leak or a hang and so must be read as a log, and
+// returns the reader to continue with. Any other sample is no sign of a problem, although it looks like a crash.
+// ReadRaw cannot tell, so it returns them all.
 func (sr *sourceReader) showsKnownBug(name string, r *bufio.Reader) (bool, *bufio.Reader) {
 	if sr.tap != nil || sr.opt.IsKnownBug == nil {
 		return sr.tap != nil, r
@@ -30,7 +30,7 @@ func (sr *sourceReader) showsKnownBug(name string, r *bufio.Reader) (bool, *bufi
 	known := false
 	trial := sourceReader{
 		ctx: sr.ctx, root: name, opt: Options{Limits: sr.opt.Limits, Silence: sr.opt.Silence},
-		emit: func(e *event.Event) { known = known || isPileUp(e) || sr.opt.IsKnownBug(e) },
+		emit: func(e *event.Event) { known = known || showsLeakOrHang(e) || sr.opt.IsKnownBug(e) },
 	}
 	head, _ := r.Peek(headBytes)
 	trial.raw.r = io.TeeReader(io.LimitReader(r, maxStackSampleBytes), &seen)

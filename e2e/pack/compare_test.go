@@ -31,7 +31,7 @@ func TestRecipes_ReachTheAgentInKubernetes(t *testing.T) {
 
 func TestRecovery_AcceptsBackupFromBeforeTheDowngrade(t *testing.T) {
 	t.Parallel()
-	const older, newer = `the running version or an older one`, `2.0.2 can read a backup from 2.0.3`
+	const older, newer = `the running version or an older one`, `2.0.2 can read a backup from any 2.0 release`
 	zlogtest.CheckText(t, zlogtest.StepsText(recipeBranch(t, "recipe-recover-without-quorum", "2.0.3", "docker")), newer, older)
 	zlogtest.CheckText(t, zlogtest.StepsText(recipeBranch(t, "recipe-recover-without-quorum", "2.0.2", "docker")), older, newer)
 	zlogtest.CheckText(t, zlogtest.StepsText(recipeBranch(t, "recipe-restore-cluster", "2.0.3", "docker")), older, newer)

@@ -40,8 +40,8 @@ signatures:
         expect: a table of identities.
     see-also: >-
       The CLI caches CAs in `~/.config/ziti/certs` (`~/.ziti/certs` on macOS and Windows). If the CA was replaced,
-      enrolled devices also need the new one. In 2.0 and earlier, the CLI may show only the x509 error; 2.1.0 explains
-      it and offers the new CA (openziti/ziti#4039).
+      enrolled devices also need the new one. Before 2.0.4, the CLI may show only the x509 error; later ones explain
+      it and offer the new CA (openziti/ziti#4039).
 
   - id: cli-login-no-authority-from-server
     title: CLI cannot retrieve the controller's CA bundle
@@ -119,7 +119,7 @@ signatures:
       - case: the certificate is from a public CA
         repair: Pass the system CA bundle. On Red Hat and Fedora, use `/etc/pki/tls/certs/ca-bundle.crt`.
         command: ziti edge login {.host}:{.port} --ca /etc/ssl/certs/ca-certificates.crt
-        versions: '>=2.0 <2.1'
+        versions: '>=2.0 <2.0.4'
       - case: the certificate is legitimate
         repair: Pass its CA file with `--ca`.
         command: ziti edge login {.host}:{.port} --ca {.authority|the CA file}
@@ -128,7 +128,7 @@ signatures:
       - confirm: Confirm that the CLI is logged in.
         command: ziti edge list identities
         expect: a table of identities.
-    see-also: Rejection of public certificates is a known bug, openziti/ziti#3914, fixed in 2.1.0.
+    see-also: Rejection of public certificates is a known bug, openziti/ziti#3914, fixed in 2.0.4.
 
   - id: cli-login-address-not-usable
     title: 'CLI login failed: invalid controller URL'

@@ -249,11 +249,12 @@ signatures:
     program: cli
     operation: call the controller's API
     texts:
-      - no %s found with id or name %s # ziti/cmd/edge/common.go
-      - no %s with id or name matching %s # ziti/cmd/edge/common.go, from 0.32.2
-      - Found 0 %s with id or name matching %s # ziti/cmd/edge/common.go
+      - no %s found with id or name %s # ziti/cmd/edge/common.go, until 2.0.8
+      - no %s with id or name matching %s # ziti/cmd/edge/common.go, from 0.32.2, until 2.0.8
+      - Found 0 %s with id or name matching %s # ziti/cmd/edge/common.go, until 2.0.8
       - no %s found for id %s # ziti/cmd/edge/common.go
       - authentication policy id or name '%s' is not found # ziti/cmd/edge/create_identity.go
+      - no %s found matching %s # ziti/cmd/api/list.go
     capture:
       entities: {field: msg, regex: '\b(?:no|Found 0) ([a-z-]+s) (?:found|with id)'}
     harmless-note: This is harmless when you delete something that no longer exists.
@@ -272,6 +273,8 @@ signatures:
       - check: >-
           Repeat the command with the listed name, or create the entity first. In a policy, write `#` before an
           attribute and `@` before a name. If the list is another network's, switch with `ziti edge use`.
+    samples:
+      match: ['{"level":"error","msg":"error: no services found matching wikki"}']
 
   - id: cli-name-ambiguous
     title: Entity name or ID is ambiguous
@@ -280,9 +283,10 @@ signatures:
     program: cli
     operation: call the controller's API
     texts:
-      - {text: 'multiple %s found for name %s, please use id instead', values: [_, name]} # ziti/cmd/edge/common.go
-      - {text: 'ambiguous if %s is id or name', values: [name]} # ziti/cmd/edge/common.go, from 0.32.2
-      - 'Please specify which you want by prefixing with id: or name:' # ziti/cmd/edge/common.go
+      - {text: 'multiple %s found for name %s, please use id instead', values: [_, name]} # ziti/cmd/edge/common.go, until 2.0.8
+      - {text: 'ambiguous if %s is id or name', values: [name]} # ziti/cmd/edge/common.go, from 0.32.2, until 2.0.8
+      - 'Please specify which you want by prefixing with id: or name:' # ziti/cmd/edge/common.go, until 2.0.8
+      - {text: 'multiple %s match %s, prefix it with id: or name: to choose', values: [_, name]} # ziti/cmd/api/list.go, from 2.0.9
     meaning: The value matches more than one entity, so the CLI made no change.
     causes:
       - {id: please-use-id, confirmed-by: [please use id instead]}

@@ -1,5 +1,6 @@
-# The advertised address of a cluster's only member. This relies on OpenZiti 1.6.8 and 2.0.3:
-# - Bootstrap stores `ctrl.options.advertiseAddress` in Raft, and a later edit does not change it (raft/raft.go).
+# The advertised address of a cluster's only member. This relies on this behavior of OpenZiti:
+# - Bootstrap stores `ctrl.options.advertiseAddress` in Raft, and only from 2.0.9 does a restart store a later edit
+#   (raft/advertise_address.go).
 # - A controller sends the stored addresses to each router that connects (settings.go).
 # - The router saves them in its endpoints file, which overrides `ctrl.endpoint` at startup. A 1.x router also closes
 #   the channels to all other addresses at once, whereas a 2.0 router keeps its channel until it breaks (env/ctrls.go).
@@ -71,12 +72,37 @@ recipes:
     purpose: repair
     clustered: true
     summary: >-
-      The only member cannot add itself again, so rebuild the cluster from a backup. Then correct the address that each
-      router has saved.
+      Change the advertised address and restart or, before 2.0.9, rebuild the cluster from a backup. Then correct the
+      address that each router has saved.
     steps:
+      - recipe: recipe-restart-at-address
+        with: {node: '{node|the controller}'}
+        versions: '>=2.0.9'
       - recipe: recipe-rebuild-at-address
         with: {node: '{node|the controller}'}
+        versions: <2.0.9
       - recipe: recipe-correct-endpoints
+
+  - id: recipe-restart-at-address
+    title: Restart a cluster of one at a new address
+    purpose: repair
+    clustered: true
+    steps:
+      - do: Advertise a name that the routers can reach, and that is in the certificate's SANs.
+        command: '@set-advertised-address'
+        write: |
+          ctrl:
+            options:
+              advertiseAddress: tls:<host>:<port>
+        run-on: '{node|the controller}'
+      - do: Restart the controller, which then stores that address in Raft.
+        command: '@restart ziti-controller'
+        run-on: '{node|the controller}'
+        warning: clients cannot authenticate during the restart.
+        impact: stop
+        member: '{node}'
+        unguarded: it is the only member
+        expect: '`updated cluster member address` in its log within a minute.'
 
   - id: recipe-rebuild-at-address
     title: Rebuild a cluster of one at a new address
@@ -136,10 +162,15 @@ diagnoses:
       - case: otherwise
         repair: Give the controller another address, in Raft and on each router.
         command: zlog rules show recipe-move-only-member
-        warning: clients cannot authenticate while the cluster is rebuilt.
+        warning: clients cannot authenticate until the controller is back.
         if: {unknown: list.loopback}
+      - recipe: recipe-restart-at-address
+        with: {node: '{controller|the controller}'}
+        if: {known: list.loopback}
+        versions: '>=2.0.9'
       - recipe: recipe-rebuild-at-address
         with: {node: '{controller|the controller}'}
+        versions: <2.0.9
         if: {known: list.loopback}
       - recipe: recipe-correct-endpoints
         if: {known: list.loopback}
@@ -170,6 +201,15 @@ diagnoses:
           - {see: router-cannot-reach-controller, at: router, where: {endpoint: $list.only}, within: {of: list, from: 2m, to: 24h}}
           - {absent: router-reached-controller, at: router, within: {of: list, from: 50ms, to: 2m}}
           - {absent: fact:stayed-down, not-at: [router], within: {of: list, from: 0s, to: 30s}}
+      - name: a 2.x router, which keeps its channel until that breaks, dials a loopback address
+        confidence: likely
+        steps:
+          - {see: only-address-received, at: router, as: list, where: {loopback: "!"}, bind: {ctrlId: controller}}
+          - {see: router-reached-controller, at: router, where: {remote-address: "!"}, within: {of: list, from: -1m, to: 1s}}
+          - {see: router-cannot-reach-controller, at: router, as: failed, where: {endpoint: $list.only}, after: list}
+          - {see: router-cannot-reach-controller, at: router, where: {endpoint: $list.only}, within: {of: failed, from: 2m, to: 24h}}
+          - {absent: router-reached-controller, at: router, within: {of: failed, from: 0s, to: 2m}}
+        starts-at: failed
       - name: routers leave when they are sent a loopback address
         confidence: likely
         summary: A router disconnected as soon as {controller} had sent it that address, and has not returned.

@@ -228,8 +228,8 @@ signatures:
       member: {field: msg, regex: 'request id: ([^\s,]+),'}
       address: {field: msg, regex: 'addr: (\S+),'}
     meaning: >-
-      A peer asked this controller to add a member. All versions so far log the `voter:` value inverted, so `voter:
-      false` requests a voter.
+      A peer asked this controller to add a member. Before 2.0.9 and 2.1.0-pre3, the `voter:` value is inverted, so
+      `voter: false` requests a voter.
     causes:
       - A follower forwarded a `ziti agent cluster add` command to the leader.
       - The command was run on the joining controller, which contacted a member.

@@ -223,8 +223,8 @@ signatures:
         command: '@curl -sSki -m 10 https://{.name}:{.port}/oidc/.well-known/openid-configuration | head -1'
         expect: status 200. A 404 means that the hostname is still not served.
     see-also: >-
-      The controller does not log the 404 responses. In 2.0, authentication through a wildcard hostname fails silently
-      (openziti/ziti#3891, fixed in 2.1.0-pre1).
+      The controller does not log the 404 responses. In 2.0.0 to 2.0.3, authentication through a wildcard hostname fails silently
+      (openziti/ziti#3891).
 
   - id: oidc-controller-key-not-published
     title: Controller certificate's key type cannot be published in the JWKS

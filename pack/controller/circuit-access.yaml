@@ -333,6 +333,79 @@ signatures:
       The router logs `identity updated` with the same ID on recovery. While the identity is deleted, the controller
       rejects the tunneler's requests with `tunneling not enabled`.
 
+  - id: router-tunneler-fails-posture
+    title: Router's own dials are denied by a posture check
+    headline: 'Dials of {subject} to {services} are denied: a router cannot pass a posture check'
+    category: circuits
+    severity: error
+    program: router
+    operation: dial a service
+    when: # router/xgress_common/router_access.go, from 2.0.9
+      - {text: {regex: 'router does not have dial access to service .*posture state was nil'}, hint: router does not have dial access}
+    capture: [service]
+    retried: {subject: [service]}
+    meaning: >-
+      The router's built-in tunneler dials as the router's identity, and every Dial policy that grants it
+      {service|the service} has a posture check. {change:router-posture}
+    resolved-meaning: >-
+      Every Dial policy that granted the router's identity {service|the service} had a posture check, and routers send no
+      posture data.
+    steps:
+      - repair: If the router should reach the service, give its identity a Dial policy of its own, without posture checks.
+        command: '@create-service-policy {node.routerId|the ID of the router}-{service}-dial Dial @{node.routerId|the ID of the router} @{service}'
+        warning: every host that sends traffic through this router's tunneler can then reach the service.
+        risky: true
+        for: any
+      - confirm: Confirm the fix by connecting to the service through this router.
+    samples:
+      match: ['{"error":"router does not have dial access to service ''sv1'' (1 policies failed: policy web-dial [p1] failed due to 1 error(s): posture check os [c1] failed due to error(s): posture state was nil, no posture data has been sent)","level":"error","msg":"tunnel failed","service":"web"}']
+      no-match: ['{"error":"1 policies failed: policy web-dial [p1] failed due to 1 error(s): posture check os [c1] failed due to error(s): posture state was nil, no posture data has been sent","level":"error","msg":"access denied"}']
+
+  - id: router-tunneler-has-no-access
+    title: Router's identity is not authorized for the service
+    category: circuits
+    severity: error
+    operation: dial a service
+    texts:
+      - edge router does not have dial access to service # controller/handler_edge_ctrl/common.go, from 1.6.23 and 2.0.9
+      - edge router does not have bind access to service # controller/handler_edge_ctrl/common.go, from 1.6.23 and 2.0.9
+      - edge router identity is disabled # controller/handler_edge_ctrl/common_tunnel.go, from 1.6.23 and 2.0.9
+      - "router does not have dial access to service '%s' (%s)" # router/xgress_common/router_access.go, from 2.0.9
+      - router identity '%s' is disabled # router/xgress_common/router_access.go, from 2.0.9
+    unless: [{text: posture state was nil}]
+    capture:
+      routerId: routerId
+      service: [service, serviceId]
+      permission: [{field: msg, regex: bind access, text: Bind}, {text: Dial}]
+    harmless-note: This is expected just after a policy change.
+    retried: {subject: [service]}
+    meaning: The router's built-in tunneler acts as the router's identity, and was denied access.
+    resolved-meaning: The router's built-in tunneler acted as the router's identity, and was denied access.
+    causes:
+      - id: no-policy
+        cause: No {permission} policy grants the router's identity the service.
+        if: {text: [does not have]}
+      - id: disabled
+        cause: The router's identity is disabled.
+        if: {text: [is disabled]}
+    steps:
+      - check: Check the permissions of the router's identity.
+        command: ziti edge policy-advisor identities {routerId,node.routerId|the ID of the router} {service} -q
+        expect: 'OKAY and `{permission}: Y`. An error says what is missing.'
+        for: no-policy
+      - repair: If the router should have that access, create a policy for its identity.
+        command: '@create-service-policy {.policy} {permission} @{routerId,node.routerId|the ID of the router} @{service}'
+        risky: true
+        for: no-policy
+      - repair: If the identity was disabled by mistake, enable it in the console.
+        risky: true
+        for: disabled
+      - confirm: Confirm the fix by connecting to the service through this router.
+    samples:
+      match:
+        - '{"identityId":"r1","level":"warning","msg":"edge router does not have dial access to service","routerId":"r1","serviceId":"sv1"}'
+        - '{"error":"router identity ''r1'' is disabled","level":"error","msg":"tunnel failed","service":"web"}'
+
   - id: dial-v2-refused-by-controller
     title: Controller denied a connect-v2 dial
     category: circuits

@@ -182,7 +182,7 @@ signatures:
     see-also: >-
       The controller logs `disconnected` or `heartbeat not received in time` for the router, and names the router and
       terminator at debug level. The circuit event's cause is `NO_ONLINE_TERMINATORS`. The lost registration is
-      openziti/ziti#4196, fixed in 2.1.0 but not in 2.0.3.
+      openziti/ziti#4196, fixed in 1.6.23 and 2.0.4.
 
   - id: dial-no-path-between-routers
     aliases: [no-path]
@@ -256,7 +256,7 @@ signatures:
     see-also: >-
       The controller logs `error while calculating path for service` at debug level, and the circuit event's cause is
       `NO_PATH`. Missing routes after a control channel loss are tracked in openziti/ziti#4198 (2.0.0, open as of
-      August 2026). That is probably a duplicate of openziti/ziti#4196, fixed in 2.1.0 but not in 2.0.3.
+      August 2026). That is probably a duplicate of openziti/ziti#4196, fixed in 1.6.23 and 2.0.4.
 
   - id: dial-link-gone-meanwhile
     title: 'Dial failed: a link on the selected path went down'
@@ -445,14 +445,14 @@ signatures:
           but ziti-edge-tunnel and the desktop and mobile clients may not.
         run-on: the client's host
         for: not hosting
-      - prevent: If all clients have failed since an upgrade to 2.0.0, 2.0.1 or 2.0.2, upgrade the controller to 2.0.3.
+      - prevent: If all clients have failed since an upgrade to 2.0.0, 2.0.1 or 2.0.2, install the latest 2.0 patch release.
         run-on: the controller's host
         warning: >-
           authentication and new connections fail while the controller restarts. Back up first with `ziti agent
           controller snapshot-db`.
         versions: '>=2.0.0 <2.0.3'
     see-also: >-
-      The controller then logs `responded with error` with `invalid session`. The C SDK (as of 1.18.7) expects the old
+      The controller then logs `responded with error` with `invalid session`. The C SDK expects the old
       spelling `Invalid Session`, so it logs `failed to connect, reason=invalid session` without renewing. Three
       related bugs are fixed in 2.0.3 and 2.1.0: openziti/ziti#4145 (pre-upgrade sessions rejected), #4125 (token ID
       with no session) and #4141 (valid sessions deleted at startup).

@@ -120,8 +120,8 @@ signatures:
       - The `advertiseAddress` key is missing or incorrectly indented under `ctrl.options`.
     remedy: >-
       Set `ctrl.options.advertiseAddress` to `tls:<name>:<port>`, using a hostname that all peers can resolve and that
-      is in the server certificate's SANs. An existing member must keep the address in `ziti agent cluster list`, or be
-      re-added.
+      is in the server certificate's SANs. Before 2.0.9, an existing member must keep the address in `ziti agent cluster
+      list`, or be re-added.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     samples:
       match:

@@ -210,7 +210,7 @@ signatures:
       - cause: The controller was downgraded, or an old package or image was reinstalled.
         check: >-
           compare the schema in the error with the running version: 36 is 1.0 to 1.1.9, 37 is 1.1.10 to 1.5, 38 to 40
-          are 1.6.0 to 1.6.7, 41 is 1.6.8 and later 1.6, 43 is 1.7.0 and 1.7.1, 44 is 1.7.2 and 2.0, and 47 and 48 are
+          are 1.6.0 to 1.6.7, 41 is 1.6.8 and later 1.6, 43 is 1.7.0 and 1.7.1, 44 is 1.7.2 and 2.0, and 47 to 50 are
           2.1 prereleases.
       - cause: Two different versions take turns using the same volume.
         check: '`version` changes between `starting ziti-controller` messages.'

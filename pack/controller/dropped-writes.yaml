@@ -1,4 +1,4 @@
-# A restore after which the controller skips new Raft entries. In 2.0.3, RestoreSnapshot (controller/network/network.go)
+# A restore after which the controller skips new Raft entries. From 2.0.3, RestoreSnapshot (controller/network/network.go)
 # only ever raises the index in the database, and Apply (controller/raft/fsm.go) skips every entry up to that index.
 version: 1
 
@@ -31,10 +31,10 @@ diagnoses:
     resolved-summary: >-
       The restored database kept the Raft index of its backup, {ahead.index}, while the cluster's Raft log was at
       {ahead.applied}. The controller skipped the entries in between, so the API reported success for changes that were
-      never stored. This is a bug in 2.0.3 and 2.0.4.
+      never stored. This is a bug in 2.0.3 and later.
     cause: >-
       The controller skips every entry up to the index in its database, so the API reports success for changes that
-      are never stored. This is a bug in 2.0.3 and 2.0.4.
+      are never stored. This is a bug in 2.0.3 and later.
     labels:
       apply-restored-snapshot: the restore
       model-loaded: the database is ahead of the Raft log

@@ -197,7 +197,7 @@ signatures:
         repair: Add anything missing at the provider, and log in there again.
       - case: a setting of the signer is wrong
         recipe: recipe-correct-signer
-      - prevent: If some tokens omit the signer's attribute claim, upgrade to 2.0.3.
+      - prevent: If some tokens omit the signer's attribute claim, upgrade to the latest 2.0 patch release.
         versions: '>=2.0.0 <2.0.3'
     see-also: >-
       The client receives `INVALID_ENROLLMENT_TOKEN`, and `seenIssuers` is always empty. The attribute claim bug,

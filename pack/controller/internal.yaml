@@ -66,13 +66,16 @@ signatures:
     program: controller
     texts:
       - 'invalid api error encoding, unable to decode: %s' # controller/raft/raft.go
-      - 'invalid api error encoding, invalid code, not string: %s' # controller/raft/raft.go
-      - 'invalid api error encoding, no code: %s' # controller/raft/raft.go
-      - 'invalid api error encoding, invalid code, not int: %s' # controller/raft/raft.go
+      - 'invalid api error encoding, invalid code, not string: %s' # controller/raft/raft.go, until 2.0.8
+      - 'invalid api error encoding, no code: %s' # controller/raft/raft.go, until 2.0.8
+      - 'invalid api error encoding, invalid code, not int: %s' # controller/raft/raft.go, until 2.0.8
       - 'invalid api error encoding, no status: %s' # controller/raft/raft.go
-      - 'invalid api error encoding, no message: %s' # controller/raft/raft.go
-      - 'invalid api error encoding, invalid message, not string: %s' # controller/raft/raft.go
-      - 'invalid api error encoding, no cause: %s' # controller/raft/raft.go
+      - 'invalid api error encoding, no message: %s' # controller/raft/raft.go, until 2.0.8
+      - 'invalid api error encoding, invalid message, not string: %s' # controller/raft/raft.go, until 2.0.8
+      - 'invalid api error encoding, no cause: %s' # controller/raft/raft.go, until 2.0.8
+      - 'invalid api error encoding, %s missing or not a string: %s' # controller/raft/api_error_codec.go, from 2.0.9
+      - 'invalid api error encoding, status not an int: %s' # controller/raft/api_error_codec.go, from 2.0.9
+      - unable to parse api error cause of type %s # controller/raft/api_error_codec.go, from 2.0.9
     meaning: >-
       The leader rejected a forwarded change with a response in an unexpected format, which can happen with mixed
       versions. The original response follows the colon.
@@ -380,6 +383,7 @@ signatures:
       - unexpected error sending ValidateTerminatorsRequest # controller/network/network.go, older releases
       - unexpected error sending dial # controller/network/assembly.go, older releases
       - unexpected error transmitting link fault # router/handler_link/close.go, older releases
+      - failed to send remove terminators v2 response # controller/handler_ctrl/remove_terminators_v2.go, from 2.0.7
     meaning: The channel between a router and a controller was closed or congested, which is expected when either stops.
     steps:
       - check: If the message recurs, check that the router stays connected.
@@ -401,6 +405,7 @@ signatures:
       - unexpected error adding router reported link # controller/handler_ctrl/router_link.go, older releases
       - unexpected error marking link connected # controller/handler_ctrl/link_connected.go, older releases
       - 'unexpected error closing channel for router flagged for re-enrollment: %s' # controller/model/edge_router_manager.go, older releases
+      - discarding link report, this connection is not the router's current one # controller/handler_ctrl/router_link.go, from 2.1.0-pre3
     meaning: >-
       The router had disconnected or been deleted, or the link had been removed or changed state. This is expected while
       routers restart or re-enroll.
@@ -467,7 +472,7 @@ signatures:
       - '%s can''t mark unknown symbol %s public' # controller/storage/boltz/store_query.go
       - cannot evaluate transitory untyped query node %s # controller/storage/ast/node_query.go
       - unhandled string binary expression type %s # controller/storage/ast/node_expr.go
-      - posture check %s -> service %s - included? %s # controller/db/policy_common.go
+      - posture check %s -> service %s - included? %s # controller/db/policy_common.go, until 2.1.0-pre2
       - entity of type %s is named, but store doesn't implement the NamedIndexStore interface # controller/models/base_model.go, from 1.1.8
       - cannot evaluate transitory binary op node %s # controller/storage/ast/node_convert.go
       - unhandled int64 binary expression type %s # controller/storage/ast/node_expr.go
@@ -483,7 +488,7 @@ signatures:
       - unhandled binary expression type %s # controller/storage/ast/node_expr.go, from 2.0.0
       - unknown symbol %s, should have been caught in symbol validation pass # controller/storage/boltz/query_cursor.go, from 2.0.0
       - entity of type %s is named, but store doesn't have name index # controller/models/base_model.go, older releases
-      - error handling link fault # controller/handler_ctrl/fault.go, older releases
+      - error handling link fault # controller/handler_ctrl/fault.go, until 1.6.21
       - 'error on external signature create for authentication module %s: expected %s got %s' # controller/model/authenticator_mod_ext_jwt.go, older releases
       - failed to marshal create circuit response # controller/handler_edge_ctrl/create_circuit.go, older releases
       - failed to notify strategy %s of circuit end. invalid strategy (%s) # controller/network/network.go, older releases
@@ -492,6 +497,8 @@ signatures:
       - requestWrapper overridden more than once # controller/api_impl/wrapper.go, older releases
       - unexpected error rerouting link # controller/network/network.go
       - failed to set DELAY_START_SECONDS in env for child controller process # controller/raft/fsm.go, from 2.0.0
+      - renaming system config type back to its system name # controller/db/config_type_sync.go, from 1.6.23 and 2.0.9
+      - leader barrier failed, local reads will not be treated as caught up # controller/raft/raft.go, from 2.0.9
     meaning: >-
       This is an internal check or leftover trace output, and needs no action. Peer connections routinely log `exited`,
       and policy changes log `included?`. Report any other message to OpenZiti if it is frequent.

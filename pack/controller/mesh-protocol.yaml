@@ -231,7 +231,7 @@ signatures:
     category: mesh
     severity: info
     when:
-      - msg: {prefix: could not clear connection deadline for}
+      - msg: {prefix: could not clear connection deadline}
     harmless-note: This is a harmless side effect. Any underlying error is logged separately at the same time.
     meaning: >-
       The connection closed right after its hello, for example because a router's certificate was unknown or a peer

@@ -8,7 +8,9 @@ signatures:
     severity: warning
     when:
       - {msg: {is: error initiating channel with hello}}
-      - {msg: {prefix: "Retrying dial with protocol version "}}
+      - {msg: {prefix: "Retrying dial with protocol version "}} # until 2.1.0-pre2
+      - {msg: {is: retrying dial with protocol version}}
+      - {msg: {prefix: 'error initiating channel with hello, retrying with protocol version'}}
     harmless-note: The dialer retries once and logs a separate error if that fails.
     meaning: >-
       The remote end disconnected or did not respond to the hello. The local error is usually `EOF`, and the reason is
@@ -21,6 +23,8 @@ signatures:
       match:
         - '{"_context":"tls:127.0.2.1:6262","error":"EOF","level":"warning","msg":"error initiating channel with hello","time":"2026-11-22T20:02:53.476Z"}'
         - '{"_context":"tls:127.0.2.1:6262","level":"warning","msg":"Retrying dial with protocol version 2","time":"2026-11-22T20:02:53.476Z"}'
+        - '{"level":"warning","msg":"retrying dial with protocol version","version":2}'
+        - '{"error":"EOF","level":"warning","msg":"error initiating channel with hello, retrying with protocol version","retryVersion":2}'
       no-match:
         - '{"level":"warning","msg":"an error initiating channel with hello there","time":"2026-11-22T20:02:53.476Z"}'
         - '{"level":"warning","msg":"not Retrying dial with protocol version 2","time":"2026-11-22T20:02:53.476Z"}'

@@ -171,7 +171,7 @@ signatures:
         expect: a tar error about at most one of them. If both are missing, find the data before you continue.
         run-on: the affected host
       - repair: >-
-          Reinstall the package, preferably 2.0.3 or later, to create the user and migrate the data. With dnf, use
+          Reinstall the package, preferably the latest 2.0 patch release, to create the user and migrate the data. With dnf, use
           `dnf reinstall`.
         command: sudo dpkg --configure open{package-unit|ziti-controller or ziti-router} || sudo apt install --reinstall open{package-unit|ziti-controller or ziti-router}
         run-on: the affected host

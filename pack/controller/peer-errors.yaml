@@ -91,7 +91,8 @@ signatures:
     see-also: >-
       Only a controller that just acquired a cluster ID, usually the one initialized or joined by mistake, logs
       `dropping peer connection …`. Both sides log `local cluster id … doesn't match …` on later attempts, with their
-      own ID first. For incoming connections, it appears in `error handling incoming connection`.
+      own ID first. For incoming connections, it appears in `error handling incoming connection`. From 2.0.9, a
+      failed join logs it only on the controller that dialed.
     references: ["https://github.com/openziti/fabric/issues/576", "https://github.com/openziti/ziti/issues/2221", "https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:
@@ -189,6 +190,7 @@ signatures:
     texts:
       - request to update advertise address in cluster configuration timed out # controller/raft/advertise_address.go
       - failed to update advertise address in cluster configuration, will retry # controller/raft/advertise_address.go
+      - refusing update peer address request # controller/handler_peer_ctrl/update_peer_address.go, from 2.0.9
     capture: [storedAddr, configuredAddr, error]
     retried: {limit: 5m}
     meaning: >-
@@ -214,6 +216,45 @@ signatures:
       match:
         - '{"configuredAddr":"tls:10.20.0.23:6262","error":"timeout waiting for message reply: context deadline exceeded","level":"warning","msg":"request to update advertise address in cluster configuration timed out, will retry. The leader may be running a version that does not support address updates","storedAddr":"tls:10.20.0.13:6262","time":"2026-06-12T14:09:39.823Z"}'
         - '{"configuredAddr":"tls:10.20.0.23:6262","error":"node is not the leader","level":"error","msg":"failed to update advertise address in cluster configuration, will retry","storedAddr":"tls:10.20.0.13:6262","time":"2026-06-12T14:09:39.823Z"}'
+
+  - id: member-address-unconfirmed
+    title: Leader stored a member's new address without reaching it
+    category: controllers
+    severity: warning
+    program: controller
+    texts:
+      - unable to reach member at its new address to confirm it # controller/raft/member.go, from 2.0.9
+    capture: [memberId, oldAddr, newAddr, error]
+    harmless-note: This is expected for a member that accepts no inbound connections.
+    retried: {}
+    meaning: The members and routers now use {newAddr|the new address} for {memberId|that member}, although it did not answer there.
+    steps:
+      - check: Test the new address.
+        command: '@test-port {newAddr.host|the host in newAddr} {newAddr.port|its port}'
+        expect: a connection, unless that member only dials out.
+        run-on: the leader
+      - repair: If the address is wrong, correct `ctrl.options.advertiseAddress` on that member, and restart it.
+        command: '@change-config'
+        warning: restarting interrupts logins and new dials through that controller.
+    samples:
+      match: ['{"level":"warning","memberId":"ctrl2","msg":"unable to reach member at its new address to confirm it; the address may be wrong, or the member may not accept inbound connections","newAddr":"tls:ctrl2.test:6262"}']
+
+  - id: new-listener-ignored
+    title: Clustered controller ignores ctrl.options.newListener
+    category: controllers
+    severity: warning
+    program: controller
+    texts:
+      - "'ctrl.options.newListener' is set but this controller is clustered; the setting is ignored" # controller/controller.go, from 2.0.9
+    harmless: [{start: 1m}]
+    harmless-note: This is harmless unless the routers are meant to move to that address.
+    meaning: Routers get a cluster's addresses from Raft, so they are not told of that listener.
+    steps:
+      - repair: To move the routers, change `ctrl.options.advertiseAddress` instead, and restart the controller.
+        command: '@change-config'
+        warning: restarting interrupts logins and new dials through this controller.
+    samples:
+      match: ['{"level":"warning","msg":"''ctrl.options.newListener'' is set but this controller is clustered; the setting is ignored, change ''ctrl.options.advertiseAddress'' instead"}']
 
   - id: cluster-id-not-added
     aliases: [cluster-id-backfill-failed]

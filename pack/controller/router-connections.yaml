@@ -227,11 +227,12 @@ signatures:
     severity: error
     states-cause: true
     when:
-      - {msg: 'connection handler error for [', text: '(x509: '}
+      - {msg: 'connection handler error for [', text: '(x509: '} # until 2.1.0-pre2
+      - {msg: {is: connection handler error}, error: {prefix: 'x509: '}}
       - {msg: 'unable to verify dialer, routerId'}
       - {error: 'unable to verify dialer, routerId'}
     capture:
-      router: [routerId, {field: msg, regex: 'routerId: ([^):\s]+)'}]
+      router: [routerId, {field: text, regex: 'routerId: ([^):\s]+)'}]
       error: [error, msg]
     meaning: >-
       The TLS handshake succeeded, but the controller's own certificate verification failed and it closed the
@@ -269,6 +270,7 @@ signatures:
         - '{"_context":"tls:127.0.2.1:6262","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:213","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:52034] (x509: certificate has expired or is not yet valid: current time 2026-11-22T20:02:53Z is after 2026-11-17T20:02:53Z)","time":"2026-11-22T20:02:53.476Z"}'
         - '{"_context":"tls:127.0.2.1:6262","file":"github.com/openziti/channel/v4@v4.3.11/classic_listener.go:213","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:52034] (unable to verify dialer, routerId: SNF8BGSQV: x509: certificate signed by unknown authority)","time":"2026-11-22T20:02:53.476Z"}'
         - '{"error":"no certificates provided, unable to verify dialer, routerId: SNF8BGSQV","level":"error","msg":"connection handler error","time":"2026-11-22T20:02:53.476Z"}'
+        - '{"address":"tls:192.0.2.7:40112","error":"x509: certificate signed by unknown authority","level":"error","msg":"connection handler error"}'
       no-match:
         - '{"_context":"tls:127.0.3.1:6262","file":"github.com/openziti/channel/v3@v3.0.5/classic_listener.go:216","func":"github.com/openziti/channel/v3.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:53152] (unknown/unenrolled router, routerId: 3waMmq7w7)","time":"2026-11-22T19:48:57.923Z"}'
         - '{"error":"no certificates provided, unable to verify dialer","level":"error","msg":"error accepting link","time":"2026-11-22T20:02:53.476Z"}'
@@ -319,7 +321,7 @@ signatures:
     category: routers
     severity: warning
     when:
-      - {msg: 'dropped message. type ['}
+      - {msg: 'dropped message. type ['} # until 2.1.0-pre2
       - {msg: {is: dropped message}, replyFor: {exists: true}} # from 2.1
     harmless-note: Early or late messages are harmless while a connection is opening or closing.
     meaning: No handler is registered for this message type on the connection.

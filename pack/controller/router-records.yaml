@@ -119,7 +119,9 @@ signatures:
     program: controller
     operation: update a router
     texts:
-      - connected router disabled, disconnecting router # controller/model/router_manager.go
+      - connected router disabled, disconnecting router # controller/model/router_manager.go, until 1.6.22 and 2.0.7
+      - connected router disabled, disconnected router # controller/model/router_manager.go, from 1.6.23 and 2.0.8
+      - connected router disabled, error reported while disconnecting router # controller/model/router_manager.go, from 1.6.23 and 2.0.8
     capture: [routerId]
     headline: '{subject} was disabled'
     produces: [trust, control, link, edge, bind, dial]

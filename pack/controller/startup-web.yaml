@@ -80,7 +80,7 @@ signatures:
     program: controller
     operation: open or upgrade the database
     texts:
-      - config type '%s' already exists with id '%s', but this controller expects id '%s' # controller/db/migration_initialize.go, from 2.0.0
+      - config type '%s' already exists with id '%s', but this controller expects id '%s' # controller/db/migration_initialize.go, from 2.0.0, until 2.0.8
     capture:
       cause: cause
       type: {field: text, regex: "config type '([^']+)' already exists"}
@@ -417,7 +417,7 @@ signatures:
       - invalid value for metrics.eventQueueSize # router/env/config.go, from 1.1.17
       - invalid value %s for ctrl.rateLimiter.maxSize, must be at least %s # router/env/config.go, from 0.33.0
       - invalid value %s for ctrl.rateLimiter.maxSize, must be at most %s # router/env/config.go, from 0.33.0
-      - invalid value %s for ctrl.rateLimiter.minSize, must be at least %s # router/env/config.go, from 0.33.0
+      - invalid value %s for ctrl.rateLimiter.minSize, must be at least %s # router/env/config.go, from 0.33.0, until 2.0.6
       - invalid value %s for ctrl.rateLimiter.minSize, must be at most %s # router/env/config.go, from 0.33.0
       - invalid type for ctrl.rateLimiter, should be map instead of %s # router/env/config.go, from 0.33.0
       - failed to parse healthChecks.ctrlPingCheck.interval value '%s # router/env/config.go
@@ -432,12 +432,13 @@ signatures:
       - 'invalid value: interfaceDiscovery.minReportInterval value should be a string representing a duration' # router/env/config.go, from 1.6.3
       - invalid duration value for sessionValidateMinInterval # router/env/config_edge.go
       - invalid duration value for sessionValidateMaxInterval # router/env/config_edge.go
-      - required value [edge.apiProxy.listener] is missing # router/env/config_edge.go
-      - required value [edge.apiProxy.upstream] is missing # router/env/config_edge.go
+      - required value [edge.apiProxy.listener] is missing # router/env/config_edge.go, until 1.6.22 and 2.0.8
+      - required value [edge.apiProxy.upstream] is missing # router/env/config_edge.go, until 1.6.22 and 2.0.8
       - '[managedConfig] must be a map, got %s' # router/env/config_managed.go, from 2.1.0-pre1
       - '[managedConfig/allow] must be a list, got %s' # router/env/config_managed.go, from 2.1.0-pre1
       - '[managedConfig/allow][%s] must be a string, got %s' # router/env/config_managed.go, from 2.1.0-pre1
       - '[dialer] must provide [binding] (%s)' # router/env/config.go
+      - heartbeat %sInterval (%s) must be %s # common/config/heartbeats.go, from 2.0.4
     meaning: >-
       The named setting has no valid value, so the controller or router exits. In the error, `raft.`
       means the `cluster` section in 1.4 and later, and `healthChecks.bolt` means `healthChecks.boltCheck`.
@@ -448,6 +449,9 @@ signatures:
       - cause: A number is quoted, or the value is not numeric.
         confirmed-by: [must be integer value]
         if: {not-text: [Must be between 0, must be at least, must be at most, duration, is missing, must provide, be map, be a map, be a list, must be a string, logLevel]}
+      - id: min-size-omitted
+        cause: Before 2.0.7, a `ctrl.rateLimiter` section without `minSize` fails too, so set it (openziti/ziti#4470).
+        if: {text: ['invalid value 1 for ctrl.rateLimiter.minSize']}
       - cause: The value is out of range.
         check: the error states the limit.
         if: {not-text: [duration, between number between, messageQueueSize, eventQueueSize, is missing, must provide, be map, be a map, be a list, must be a string, logLevel]}

@@ -44,7 +44,7 @@ signatures:
     program: cli
     texts:
       - 'x509: certificate signed by unknown authority'
-    bug: {issue: openziti/ziti#4039, fixed: [2.1.0], conclusive: false}
+    bug: {issue: openziti/ziti#4039, fixed: [2.0.4, 2.1.0], conclusive: false}
     meaning: >-
       The controller's certificate is not from a CA that the CLI trusts. After a reinstall or a new PKI, the CLI keeps
       using the CA that it cached at an earlier login.

@@ -23,7 +23,7 @@ signatures:
     severity: info
     program: controller
     texts:
-      - dropped message. type [%d], sequence [%v], replyFor [%v]
+      - dropped message. type [%d], sequence [%v], replyFor [%v] # until 2.1.0-pre2
     bug: {issue: openziti/ziti#3226, fixed: [1.6.8], conclusive: false}
     meaning: >-
       Routers on 1.6.3 to 1.6.7 report network interfaces without checking for controller support; 1.6.8 checks first.
@@ -109,7 +109,7 @@ signatures:
           with a working claim, devices authenticate only by external ID, so set it on each of the CA's identities
           first. Without a claim, only enrolled certificates are accepted.
       - confirm: Confirm that a device with a certificate from this CA can enroll and authenticate.
-      - prevent: Upgrade the controllers to at least 1.6.18 or 2.0.1, whichever is in or follows your release series.
+      - prevent: Upgrade the controllers to the latest patch release of 1.6 or 2.0. The fix is in 1.6.18 and 2.0.1.
         upgrades: controller
 
   - id: defect-ziti-3658

@@ -9,14 +9,12 @@ signatures:
     program: controller
     texts:
       - can't route from %v -> %v
-    bug: {issue: openziti/ziti#4198, fixed: [], since: '2.0.0', conclusive: false}
+    bug: {issue: openziti/ziti#4198, fixed: [2.0.4, 2.1.0], since: '2.0.0', conclusive: false}
     meaning: >-
       The router's links were not reconciled after its control channel reconnected. This is probably
-      openziti/ziti#4196, fixed in 2.1.0. The error is legitimate if the routers really have no link.
+      openziti/ziti#4196. The error is legitimate if the routers really have no link.
     steps:
-      - repair: >-
-          Of the two routers in the message, restart the one that reconnected. On 2.0.x, check release notes after 2.0.3
-          for openziti/ziti#4264.
+      - repair: Of the two routers in the message, restart the one that reconnected.
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-4116-4
@@ -39,14 +37,14 @@ signatures:
       - {text: 'ignoring links message processed from old router connection', level: info}
     capture: [routerId, linkId]
     harmless: [{times: 10, same: [routerId, linkId]}]
-    bug: {issue: openziti/ziti#4196, fixed: [2.1.0], conclusive: false}
+    bug: {issue: openziti/ziti#4196, fixed: [1.6.23, 2.0.4, 2.1.0], conclusive: false}
     meaning: >-
       Late cleanup of the old control channel removed the new connection and its links, so the controller routes
       nothing through a healthy router. One or two of these messages after a reconnect are normal.
     steps:
       - repair: >-
           Restart the router whose ID is {routerId|in `routerId`}; `ziti fabric list routers 'limit none'` shows its
-          name. On 2.0.x, check release notes after 2.0.3 for a fix (openziti/ziti#4264).
+          name.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
@@ -196,16 +194,14 @@ signatures:
       - controller/handler_edge_ctrl.(*baseTunnelRequestContext).loadServiceForName
       - controller/handler_edge_ctrl.(*createTunnelCircuitV2Handler).CreateCircuit
     panic: invalid memory address or nil pointer dereference
-    bug: {issue: openziti/ziti#4442, fixed: []}
+    bug: {issue: openziti/ziti#4442, fixed: [1.6.22, 2.0.7, 2.1.0]}
     meaning: The service name cannot be resolved, for example because it was just deleted or renamed.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
         command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
-      - prevent: >-
-          Avoid deleting or renaming a service while a router's tunneler dials it. No fix had been released as of
-          September 2026; check newer release notes for this issue.
+      - prevent: Until you upgrade, avoid deleting or renaming a service while a router's tunneler dials it.
 
   - id: defect-ziti-4442-2
     same-as: defect-ziti-4442
@@ -225,6 +221,68 @@ signatures:
         run-on: "{.at|the controller's host}"
         for: stopped
       - investigate: If no restore precedes the panic, investigate the database error in the message.
+
+  - id: defect-ziti-4542
+    title: Controller deadlocks when a connected router is disabled
+    category: defects
+    severity: critical
+    program: controller
+    frames:
+      - controller/model.(*RouterManager).UpdateCachedRouter
+      - controller/network.(*Network).DisconnectRouter
+    panic: Mutex
+    bug: {issue: openziti/ziti#4542, fixed: [2.0.8, 2.1.0], since: '2.0.4'}
+    meaning: >-
+      The controller waits for a lock that it holds itself, so it applies no more changes and creates no circuits.
+      Every member that the router was connected to hangs in the same way.
+    steps:
+      - repair: Restart each controller that hangs.
+        command: '@restart ziti-controller'
+        run-on: "{.at|the controller's host}"
+        warning: restarting interrupts logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time, to keep quorum.
+        impact: stop
+      - prevent: Until you upgrade, stop a router before you disable it.
+
+  - id: defect-ziti-4611
+    title: Controller deadlocks when posture data changes
+    category: defects
+    severity: error
+    program: controller
+    frames:
+      - controller/model.(*PostureResponseManager).postureDataUpdated.func1
+      - bbolt.(*DB).beginTx
+    panic: Mutex
+    bug: {issue: openziti/ziti#4611, fixed: [1.6.23, 2.0.9, 2.1.0]}
+    meaning: >-
+      For an identity with legacy API sessions, the controller opens one database transaction inside another. If the
+      database file grows between the two, all reads and writes stop.
+    steps:
+      - repair: Restart the controller.
+        command: '@restart ziti-controller'
+        run-on: "{.at|the controller's host}"
+        warning: restarting interrupts logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time, to keep quorum.
+        impact: stop
+
+  - id: defect-ziti-4714
+    title: Controller panics on a PUT of a fabric router
+    category: defects
+    severity: critical
+    program: controller
+    frames:
+      - controller/model.(*RouterManager).ApplyUpdate
+    panic: invalid memory address or nil pointer dereference
+    bug: {issue: openziti/ziti#4714, fixed: [1.6.23, 2.0.9, 2.1.0], since: '1.6.3'}
+    meaning: >-
+      A client of the fabric API replaced a router with `PUT`. In a cluster, each member panics when it applies that
+      change, and again after every restart.
+    steps:
+      - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
+        run-on: "{.at|the controller's host}"
+        for: stopped
+      - prevent: Until you upgrade, change routers with `PATCH`, as `ziti fabric update router` does.
 
   - id: defect-ziti-4229
     title: CA auto-enrollment panics and hides the real error
@@ -359,12 +417,12 @@ signatures:
         level: info
     capture: [underlayId]
     harmless: [{times: 10, same: [underlayId]}]
-    bug: {issue: openziti/ziti#4247, fixed: [2.1.0], since: '2.0.0', conclusive: false}
+    bug: {issue: openziti/ziti#4247, fixed: [2.0.4, 2.1.0], since: '2.0.0', conclusive: false}
     meaning: >-
       If a control channel dies without the router noticing, the router holds it for about 15 minutes and its new
       underlays are rejected. The fix is in the router. One or two of these messages after a restart are normal.
     steps:
-      - repair: Restart the router. On 2.0.x, check release notes after 2.0.3 for a fix (openziti/ziti#4264).
+      - repair: Restart the router.
         command: '@restart ziti-router'
         run-on: the dialing router's host
         warning: restarting drops all connections through this router.

@@ -393,6 +393,73 @@ signatures:
       - repair: Download a new network JWT from the controller, and enroll with it.
       - confirm: Confirm that the enrollment finishes and that the identity file is not empty.
 
+  - id: defect-ziti-sdk-c-1123
+    title: Tunneler crashes sending posture data to a router
+    category: defects
+    severity: critical
+    program: edge-tunnel
+    frames:
+      - ziti_send_posture_er
+    panic: Segmentation fault
+    bug: {issue: openziti/ziti-sdk-c#1123, fixed: [1.18.8]}
+    meaning: An edge router connected before one of the posture queries had an answer.
+    steps:
+      - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
+
+  - id: defect-ziti-sdk-c-1218
+    title: Tunneler crashes when an MFA code is rejected
+    category: defects
+    severity: critical
+    program: edge-tunnel
+    frames:
+      - legacy_totp_cb
+    panic: Segmentation fault
+    bug: {issue: openziti/ziti-sdk-c#1218, fixed: [1.22.0], conclusive: false}
+    meaning: With legacy authentication, the controller rejected a code that was entered for an MFA posture check.
+    steps:
+      - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
+
+  - id: defect-ziti-sdk-c-1205
+    title: Tunneler crashes when a hosted service closes during a controller request
+    category: defects
+    severity: critical
+    program: edge-tunnel
+    frames:
+      - list_routers_cb
+    panic: Segmentation fault
+    bug: {issue: openziti/ziti-sdk-c#1205, fixed: [1.22.0], conclusive: false}
+    meaning: The listener was freed while its request for edge routers was still under way.
+    steps:
+      - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
+
+  - id: defect-ziti-sdk-c-1174
+    title: Tunneler crashes with SIGFPE as its API session expires
+    category: defects
+    severity: critical
+    program: edge-tunnel
+    texts:
+      - 'ziti-edge-tunnel.service: Main process exited, code=%s, status=8/FPE'
+    bug: {issue: openziti/ziti-sdk-c#1174, fixed: [1.20.0], since: '1.11.2'}
+    meaning: >-
+      With legacy authentication, the tunneler divides by zero if a refresh fails less than three seconds before the
+      session expires, as it can during a controller outage.
+    steps:
+      - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
+    samples:
+      match: ['Oct 20 09:00:00 gw1 systemd[1]: ziti-edge-tunnel.service: Main process exited, code=dumped, status=8/FPE']
+
   - id: defect-ziti-sdk-c-1117
     title: 'OIDC token refresh is stuck: refresh is already in progress'
     category: defects

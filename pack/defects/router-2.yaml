@@ -36,7 +36,7 @@ signatures:
       - 'valid signer not found, given: %v, expected one of: %v'
     unless: # the check lists a signer, so the denial is genuine
       - {text: {regex: 'Fingerprints: *\\*"[0-9A-Fa-f]+\\*", given: '}}
-    bug: {issue: openziti/ziti#4348, fixed: [2.1.0], conclusive: false}
+    bug: {issue: openziti/ziti#4348, fixed: [2.0.6, 2.1.0], conclusive: false}
     meaning: >-
       The router requires an empty signer when a single-process check specifies none. If the check does list signers,
       the denial may be correct, although the error shows hashes instead of signers.
@@ -193,7 +193,7 @@ signatures:
     program: router
     texts:
       - invalid link destination %v
-    bug: {issue: openziti/ziti#3493, fixed: [2.0.0], conclusive: false}
+    bug: {issue: openziti/ziti#3493, fixed: [1.6.22, 2.0.0], conclusive: false}
     meaning: >-
       Links closed while a router was disconnected for a long time, but the controller still uses them. The fix needs
       both controllers and routers upgraded. `invalid link destination` is normal just after a link closes.
@@ -225,7 +225,7 @@ signatures:
     program: router
     texts:
       - unable to connect to any controllers before timeout
-    bug: {issue: openziti/ziti#4248, fixed: [2.1.0], conclusive: false}
+    bug: {issue: openziti/ziti#4248, fixed: [2.0.4, 2.1.0], conclusive: false}
     meaning: >-
       The startup check can run between a disconnect and a reconnect, and wrongly time out. Usually, however, this
       message means that no controller was reachable.
@@ -256,14 +256,111 @@ signatures:
       - no client certificate presented
     unless:
       - {text: OIDC cert PoP failed}
-    bug: {issue: openziti/ziti#4202, fixed: [2.1.0], since: '2.0.0'}
+    bug: {issue: openziti/ziti#4202, fixed: [2.0.5, 2.1.0], since: '2.0.0'}
     meaning: Every connection fails with `no client certificate presented` after the outer handshake.
     steps:
-      - repair: >-
-          Move non-browser clients to a `tls` listener. On 2.0.x, check release notes after 2.0.3 for
-          openziti/ziti#4289.
+      - repair: Until you upgrade, move non-browser clients to a `tls` listener.
     samples:
       no-match: ['{"level":"warning","msg":"OIDC cert PoP failed: no client certificate presented"}']
+
+  - id: defect-ziti-4543
+    title: Router deadlocks when it receives a new data model
+    category: defects
+    severity: error
+    program: router
+    frames:
+      - common.syncAllSubscribersEvent.process
+      - common.(*RouterDataModel).UnsubscribeFromIdentityChanges
+    panic: Mutex
+    bug: {issue: openziti/ziti#4543, fixed: [2.0.8, 2.1.0], since: '2.0.0'}
+    meaning: >-
+      A connected client's identity was deleted or disabled while the router was out of sync. The router then stops
+      applying changes to identities and their services.
+    steps:
+      - repair: Restart the router.
+        command: '@restart ziti-router'
+        run-on: "{.at|the router's host}"
+        warning: restarting drops all connections through this router.
+
+  - id: defect-ziti-4552
+    title: Router's UDP listener stops forwarding
+    category: defects
+    severity: error
+    program: router
+    frames:
+      - router/xgress_udp.(*PacketSession).Close
+      - (*listener).rx
+    panic: chan send
+    bug: {issue: openziti/ziti#4552, fixed: [2.0.9, 2.1.0]}
+    meaning: >-
+      A `proxy_udp` or `transport_udp` listener closed a session from its own event loop, which then waits for itself.
+    steps:
+      - repair: Restart the router.
+        command: '@restart ziti-router'
+        run-on: "{.at|the router's host}"
+        warning: restarting drops all connections through this router.
+
+  - id: defect-ziti-4489
+    title: Router panics reporting a link to an unregistered controller
+    category: defects
+    severity: critical
+    program: router
+    frames:
+      - router/link.(*linkRegistryImpl).syncRequiredLinkStates.func1
+    panic: invalid memory address or nil pointer dereference
+    bug: {issue: openziti/ziti#4489, fixed: [1.6.23, 2.0.9, 2.1.0]}
+    meaning: >-
+      The router tried to send a link's state over a control channel that it had already unregistered.
+    steps:
+      - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
+        run-on: "{.at|the router's host}"
+        for: stopped
+
+  - id: defect-ziti-4489-2
+    same-as: defect-ziti-4489
+    title: Router recovers from a panic while reporting a link to an unregistered controller
+    severity: error
+    program: router
+    when: [{msg: panic during rate limited operation, backtrace: syncRequiredLinkStates.func1}]
+    steps:
+      - check: Check that the router has reconnected to its controllers. It then reports the link again.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
+    samples:
+      match: ['{"backtrace":"goroutine 7 [running]:\npanic({0x1})\ngithub.com/openziti/ziti/v2/router/link.(*linkRegistryImpl).syncRequiredLinkStates.func1()","error":"runtime error: invalid memory address or nil pointer dereference","level":"error","msg":"panic during rate limited operation"}']
+      no-match: ['{"backtrace":"goroutine 7 [running]:\npanic({0x1})","level":"error","msg":"panic during rate limited operation"}']
+
+  - id: defect-ziti-4454
+    title: Router panics on a half-established split link
+    category: defects
+    severity: critical
+    program: router
+    frames:
+      - router/xlink_transport.(*splitImpl).IsClosed
+    panic: invalid memory address or nil pointer dereference
+    bug: {issue: openziti/ziti#4454, fixed: [1.6.22, 2.0.8, 2.1.0]}
+    meaning: >-
+      The router checked a split link while only one of its two channels had arrived.
+    steps:
+      - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
+        run-on: "{.at|the router's host}"
+        for: stopped
+
+  - id: defect-channel-301
+    title: Process panics on a message with a malformed ReplyFor header
+    category: defects
+    severity: critical
+    program: common
+    frames:
+      - .(*MessageHeader).IsReply
+    panic: invalid memory address or nil pointer dereference
+    bug: {issue: openziti/channel#301, product: OpenZiti, fixed: [1.6.21, 2.0.6, 2.1.0]}
+    meaning: >-
+      A peer sent a header of the wrong length, and any client that can connect can send another.
+    steps:
+      - repair: Restart the process if it has not restarted automatically.
 
   - id: defect-channel-246
     title: Failed hello exchanges leak file descriptors
@@ -314,7 +411,7 @@ signatures:
     program: router
     texts:
       - no xgress edge forwarder for circuit
-    bug: {issue: openziti/ziti#3337, fixed: [2.0.0], since: '1.6.6'}
+    bug: {issue: openziti/ziti#3337, fixed: [1.6.23, 2.0.0], since: '1.6.6'}
     meaning: Data arrived just after its circuit closed, which is routine. Fixed versions log this at debug level.
     steps:
       - repair: Ignore this message.

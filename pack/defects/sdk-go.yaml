@@ -73,17 +73,31 @@ signatures:
     program: sdk
     texts:
       - unable to dispatch msg received for unknown edge conn id
-    bug: {issue: openziti/sdk-golang#999, product: OpenZiti, fixed: [2.1.0], conclusive: false}
+    bug: {issue: openziti/sdk-golang#999, product: OpenZiti, fixed: [1.6.21, 2.0.6, 2.1.0], conclusive: false}
     meaning: >-
       The hosting application drops the dial instead of rejecting it. Late data for a closed connection logs the same
       info or debug message, so only `zlog explain` recognizes it. The fix is in sdk-golang 2.0.0-pre4, and in the
       1.8 releases after 1.8.1, but not in 1.9.0.
     steps:
       - repair: Retry the dial.
-      - prevent: >-
-          Rebuild the hosting application with a fixed sdk-golang. If `ziti tunnel` or a router hosts the service,
-          upgrade to OpenZiti 2.1.0.
+      - prevent: Unless `ziti tunnel` or a router hosts the service, rebuild the hosting application with a fixed sdk-golang.
       - prevent: Host the service on more than one instance.
+
+  - id: defect-sdk-golang-1031
+    title: Go SDK panics when it retries a service refresh
+    category: defects
+    severity: critical
+    program: sdk
+    frames:
+      - rand.Int63n
+      - ziti.(*ContextImpl).runRefreshes
+    panic: invalid argument to Int63n
+    bug: {issue: openziti/sdk-golang#1031, product: OpenZiti, fixed: [1.6.23, 2.0.9, 2.1.0]}
+    meaning: >-
+      The controller was unavailable, and the service refresh interval is 10 seconds or less. The fix is in sdk-golang
+      1.8.3 and 2.0.0-pre6.
+    steps:
+      - repair: Set the refresh interval (`RefreshInterval`, or `--svcPollRate` for `ziti tunnel`) above 10 seconds, and restart.
 
   - id: defect-sdk-golang-906
     title: Go SDK panics when a refreshed session no longer exists
@@ -93,7 +107,7 @@ signatures:
     frames:
       - ziti.(*ContextImpl).getEdgeRouterConn
     panic: invalid memory address or nil pointer dereference
-    bug: {issue: openziti/sdk-golang#906, product: OpenZiti, fixed: [2.0.0], conclusive: false}
+    bug: {issue: openziti/sdk-golang#906, product: OpenZiti, fixed: [1.6.21, 2.0.0], conclusive: false}
     meaning: The controller did not find the session, and the SDK's record of it has no service.
     steps:
       - repair: Restart the application.
@@ -126,7 +140,7 @@ signatures:
     severity: info
     program: sdk
     texts:
-      - payload dropped
+      - payload dropped # until sdk-golang 1.6.0
     bug: {issue: openziti/sdk-golang#784, product: OpenZiti, fixed: [1.6.7], since: '1.6.6'}
     meaning: The channel was busy during a retransmission, and the payload is resent later.
     steps:

@@ -43,6 +43,7 @@ signatures:
       match:
         - '{"endpoint":"tls:ctrl1:6262","error":"error connecting ctrl (dial tcp 10.0.0.1:6262: i/o timeout)","level":"error","msg":"unable to connect controller","time":"2026-04-02T08:00:00.000Z"}'
         - '{"level":"error","msg":"no heartbeat response from controller in time, closing control channel","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"level":"error","msg":"no heartbeat response from controller in time, reconnecting control channel","time":"2026-04-02T08:00:00.000Z"}'
       no-match: ['{"endpoint":"tls:ctrl1:6262","level":"info","msg":"successfully connected to controller","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-router-stopped

@@ -844,6 +844,45 @@ diagnoses:
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/services/overview"]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: no-host-config}}]}]
 
+  - id: dial-host-intercept-only
+    title: 'Service has no terminators: its hosting tunneler is intercept-only'
+    headline: 'Service {dial.service} has no terminators: {host} is intercept-only'
+    resolved-headline: 'Service {dial.service} had no terminators while {host} was intercept-only'
+    program: any
+    layer: bind
+    states-cause: true
+    kind: fault
+    severity: error
+    summary: '{host} may bind {dial.service}, but is set to host no services.'
+    resolved-summary: '{host} had Bind access to {dial.service}, but was set to host no services.'
+    cause: Without a terminator, the controller cannot create circuits to the service.
+    labels:
+      host-intercept-only: the cause
+    remedy:
+      - repair: If this tunneler should host services, turn that mode off. If it runs with `-O`, restart it without that flag instead.
+        command: '@tunneler set_intercept_only off'
+        run-on: '{host}'
+      - confirm: Confirm that the service has a terminator.
+        command: ziti edge list service terminators {dial.service}
+        expect: at least one row.
+    confirm:
+      - command: ziti edge list service terminators {dial.service}
+        expect: no rows
+    alternatives:
+      - cause: Another tunneler is meant to host the service, and is down.
+        check: '`ziti edge policy-advisor services` shows `Bind: Y` for another identity.'
+    references: ["https://github.com/openziti/ziti-tunnel-sdk-c"]
+    explains: [dial-nobody-hosts]
+    resolved-by:
+      - {see: dial-service-hosted, at: host, where: {service: $dial.service}}
+    when:
+      - confidence: likely
+        blame: [host]
+        steps:
+          - {see: "fact:dial-fails", as: dial, where: {why: nobody-hosts}}
+          - {see: host-intercept-only, at: host, as: mode, where: {service: $dial.service}, before: dial}
+          - {absent: dial-service-hosted, at: host, where: {service: $dial.service}, after: mode, before: dial}
+
   - id: dial-host-barred
     title: Hosting identity is not authorized to bind the service
     layer: bind

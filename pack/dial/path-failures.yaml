@@ -203,10 +203,11 @@ diagnoses:
         run-on: '{dial.router|the initiating router}'
         warning: this drops connections through the router.
       - prevent: >-
-          Upgrade the controllers, then the routers, to 2.1.0 or later, if available. It fixes openziti/ziti#4196.
+          Upgrade the controllers, then the routers, to the latest patch release of 1.6 or 2.0. Versions 1.6.23 and
+          2.0.4 fixed openziti/ziti#4196.
         upgrades: controller
         upgrades-to: latest
-        versions: '<2.1'
+        versions: '<2.0.4'
       - confirm: Confirm that the routers are linked.
         command: ziti fabric list links 'limit none'
         expect: a link between the two, with the status up.

@@ -50,7 +50,7 @@ signatures:
       at: {text: client}
       went: {text: failed}
       why: {text: unsure unanswered}
-      service: {field: msg, regex: 'to service\[(.*?)\] in '}
+      service: {shared: conn-service}
       conn: {field: msg, regex: '^conn\[\d+\.(\d+)'}
     harmless-note: One timeout is expected while a component on the path restarts.
     meaning: The client received no response. Its edge router's log shows which component was slow.
@@ -58,6 +58,7 @@ signatures:
       match:
         - '(77)[      120.250]    WARN ziti-sdk:connect.c:382 connect_timeout() conn[0.4/a1B2c3D4/Connecting](billing) failed to establish connection to service[billing] in 10s on ch[0]'
         - '[      120.250]    WARN ziti-sdk:connect.c:334 connect_timeout() conn[0.4/Connecting] failed to establish connection in 10000ms on ch[0]'
+        - '(77)[      120.250]    WARN ziti-sdk:connect.c:424 connect_timeout() conn[0.4/-/Connecting](billing) failed to establish connection in 10s on ch[0]'
       no-match: ['(77)[      120.250]   ERROR tunnel-cbs:ziti_tunnel_cbs.c:128 on_ziti_connect() ziti dial failed: operation did not complete in time']
 
   - id: dial-given-up
@@ -89,7 +90,7 @@ signatures:
       at: {text: client}
       went: {text: failed}
       why: {text: ingress-router no-router}
-      service: {field: msg, regex: 'for service\[(.*?)\]'}
+      service: {shared: conn-service}
       conn: {field: msg, regex: '^conn\[\d+\.(\d+)'}
     harmless-note: This is expected just after startup or while the router restarts.
     meaning: The client is not connected to any router that it can use for this service.
@@ -97,6 +98,7 @@ signatures:
       match:
         - '(77)[      120.250]    WARN ziti-sdk:connect.c:380 connect_timeout() conn[0.4/a1B2c3D4/Connecting](billing) connect timeout: no suitable edge router for service[billing]'
         - '(77)[      120.250]   ERROR ziti-sdk:connect.c:557 process_connect() conn[0.4/a1B2c3D4/Connecting](billing) no edge routers available for service[billing] session[se1]'
+        - '(77)[      120.250]   ERROR ziti-sdk:connect.c:622 process_connect() conn[0.4/-/Connecting](billing) no edge routers available for session[se1]'
       no-match: ['(77)[      120.250]    INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v2.0.3']
 
   - id: dial-without-session
@@ -109,13 +111,15 @@ signatures:
       at: {text: client}
       went: {text: failed}
       why: [{field: msg, regex: '(?i)posture', text: client-session posture}, {text: client-session no-session}]
-      service: {field: msg, regex: 'for service\[(.*?)\]'}
+      service: {shared: conn-service}
       conn: {field: msg, regex: '^conn\[\d+\.(\d+)'}
-      error: {field: msg, regex: 'for service\[.*?\]: (.*)$'}
+      error: {field: msg, regex: ' session (?:for service\[.*?\])?: (.*)$'}
     harmless-note: This is expected just after an API session ends.
     meaning: The controller issued no session for the service, so the dial was never sent.
     samples:
-      match: ['(77)[      120.250]    WARN ziti-sdk:connect.c:489 connect_get_net_session_cb() conn[0.4/a1B2c3D4/Initial](billing) failed to get ''Dial'' session for service[billing]: INVALID_POSTURE(posture check failed)']
+      match:
+        - '(77)[      120.250]    WARN ziti-sdk:connect.c:489 connect_get_net_session_cb() conn[0.4/a1B2c3D4/Initial](billing) failed to get ''Dial'' session for service[billing]: INVALID_POSTURE(posture check failed)'
+        - '(77)[      120.250]    WARN ziti-sdk:connect.c:541 connect_get_net_session_cb() conn[0.4/-/Connecting](billing) failed to get ''Dial'' session : INVALID_POSTURE(posture check failed)'
       no-match: ['(77)[      120.250]    WARN ziti-sdk:bind.c:250 session_cb() server[0.1](billing) failed to get session for service[billing]: NOT_FOUND/none']
 
   - id: dial-not-permitted
@@ -128,14 +132,17 @@ signatures:
       at: {text: client}
       went: {text: failed}
       why: {text: intercept not-permitted}
-      service: [{field: msg, regex: 'service\[(.*?)\]'}, {field: msg, regex: '^conn\[[^\]]*\]\((.*?)\)'}]
+      service: {shared: conn-service}
     harmless-note: This is expected just after a policy change.
     meaning: The identity's service list does not include Dial access to this service.
     samples:
       match:
         - '(77)[      120.250]    WARN ziti-sdk:connect.c:447 process_connect() conn[0.4/a1B2c3D4/Initial](billing) not authorized to Dial'
         - '(77)[      120.250]   ERROR ziti-sdk:connect.c:463 process_connect() conn[0.4/a1B2c3D4/Initial](billing) service[billing] is not available for ztx[0]'
-      no-match: ['(77)[      120.250]    WARN ziti-sdk:bind.c:321 bind_service() server[0.1](billing) not authorized to Bind service[billing]']
+        - '(77)[      120.250]   ERROR ziti-sdk:connect.c:510 connect_get_service_cb() conn[0.4/-/Connecting](billing) service is not available for ztx[0]'
+      no-match:
+        - '(77)[      120.250]    WARN ziti-sdk:bind.c:321 bind_service() server[0.1](billing) not authorized to Bind service[billing]'
+        - '(77)[      120.250]    WARN ziti-sdk:bind.c:336 get_service_cb() server[0.1](billing) service is not available'
 
   - id: dial-without-login
     title: Client cannot dial because it is not authenticated
@@ -147,11 +154,13 @@ signatures:
       at: {text: client}
       went: {text: failed}
       why: {text: client-login not-logged-in}
-      service: {field: msg, regex: 'to service\[(.*?)\]'}
+      service: {shared: conn-service}
     harmless-note: This is expected for a few seconds after startup.
     meaning: The client has no API session with a controller.
     samples:
-      match: ['(77)[      120.250]   ERROR ziti-sdk:connect.c:524 do_ziti_dial() conn[0.4/a1B2c3D4/Initial](billing) ziti context is not authenticated, cannot connect to service[billing]']
+      match:
+        - '(77)[      120.250]   ERROR ziti-sdk:connect.c:524 do_ziti_dial() conn[0.4/a1B2c3D4/Initial](billing) ziti context is not authenticated, cannot connect to service[billing]'
+        - '(77)[      120.250]   ERROR ziti-sdk:connect.c:581 process_connect() conn[0.4/-/Connecting](billing) ziti context is not authenticated, cannot connect'
       no-match: ['(77)[      120.250]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[anna] connected to controller']
 
   - id: dial-failed-in-tunnel

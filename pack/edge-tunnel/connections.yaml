@@ -14,6 +14,8 @@ signatures:
       - 'failed to establish encryption: no peer key sent' # ziti-sdk-c/library/connect.c, from 1.17.0
       - 'failed to establish crypto for encrypted service: did not receive peer key' # ziti-sdk-c/library/bind.c
       - 'failed to establish encryption: crypto error' # ziti-sdk-c/library/connect.c
+      - 'conn[%s](%s) e2ee handshake did not complete in %ss on ch[%s]' # ziti-sdk-c/library/connect.c, from 1.20.0
+      - closed before the e2ee handshake completed # ziti-sdk-c/library/connect.c, from 1.20.0
     capture: [ctx, connId, marker, service]
     harmless-note: One failure is expected after changing the service's encryption setting.
     retried: {subject: [service]}
@@ -53,38 +55,42 @@ signatures:
     program: sdk-c
     operation: forward data
     texts:
-      - AES-GCM decryption counter overflow # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - AES-GCM encryption counter overflow # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - Failed to allocate AES-GCM cipher contexts # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - 'Failed to derive session keys: %s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - 'Failed to initialize AES-GCM cipher contexts: %s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - 'aes-gcm encryption failed: %s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - cannot clone aes-gcm e2ee after init was called # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - 'failed to allocate aes-gcm e2ee: out of memory' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - failed to duplicate aes-gcm keypair # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - failed to generate P-256 keypair # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - failed to get public key from P-256 keypair # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - failed to init P-256 keygen # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - failed to set P-256 curve # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - 'BCryptDeriveKey(RAW_SECRET) failed: 0x%s (written=%s)' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptExportKey(ECCPUBLIC_BLOB) failed: 0x%s (blob_len=%s)' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptFinalizeKeyPair(P-256) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptGenerateKeyPair(P-256) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptGenerateSymmetricKey(HKDF IKM) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptGenerateSymmetricKey(rx) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptGenerateSymmetricKey(tx) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptImportKeyPair(peer pub) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptKeyDerivation failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptSecretAgreement failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptSetProperty(SALT_AND_FINALIZE) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptSetProperty(SHA-256) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'aes-gcm encryption failed: 0x%s (written=%s, expected=%s)' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - invalid peer P-256 public key (len=%s, first byte=0x%s) # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
+      - AES-GCM decryption counter overflow # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c, until 1.19.3
+      - AES-GCM encryption counter overflow # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c, until 1.19.3
+      - Failed to allocate AES-GCM cipher contexts # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c, until 1.19.3
+      - 'Failed to derive session keys: %s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c, until 1.19.3
+      - 'Failed to initialize AES-GCM cipher contexts: %s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c, until 1.19.3
+      - 'aes-gcm encryption failed: %s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c, until 1.19.3
+      - cannot clone aes-gcm e2ee after init was called # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c, until 1.19.3
+      - 'failed to allocate aes-gcm e2ee: out of memory' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c, until 1.19.3
+      - failed to duplicate aes-gcm keypair # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c, until 1.19.3
+      - failed to generate P-256 keypair # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c, until 1.19.3
+      - failed to get public key from P-256 keypair # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c, until 1.19.3
+      - failed to init P-256 keygen # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c, until 1.19.3
+      - failed to set P-256 curve # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c, until 1.19.3
+      - 'BCryptDeriveKey(RAW_SECRET) failed: 0x%s (written=%s)' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c, until 1.19.3
+      - 'BCryptExportKey(ECCPUBLIC_BLOB) failed: 0x%s (blob_len=%s)' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c, until 1.19.3
+      - 'BCryptFinalizeKeyPair(P-256) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c, until 1.19.3
+      - 'BCryptGenerateKeyPair(P-256) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c, until 1.19.3
+      - 'BCryptGenerateSymmetricKey(HKDF IKM) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c, until 1.19.3
+      - 'BCryptGenerateSymmetricKey(rx) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c, until 1.19.3
+      - 'BCryptGenerateSymmetricKey(tx) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c, until 1.19.3
+      - 'BCryptImportKeyPair(peer pub) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c, until 1.19.3
+      - 'BCryptKeyDerivation failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c, until 1.19.3
+      - 'BCryptSecretAgreement failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c, until 1.19.3
+      - 'BCryptSetProperty(SALT_AND_FINALIZE) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c, until 1.19.3
+      - 'BCryptSetProperty(SHA-256) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c, until 1.19.3
+      - 'aes-gcm encryption failed: 0x%s (written=%s, expected=%s)' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c, until 1.19.3
+      - invalid peer P-256 public key (len=%s, first byte=0x%s) # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c, until 1.19.3
       - 'failed to allocate libsodium e2ee: out of memory' # ziti-sdk-c/library/e2ee/e2ee_libsodium.c
       - 'failed to initialize libsodium e2ee: crypto error' # ziti-sdk-c/library/e2ee/e2ee_libsodium.c
-      - failed to initialize e2ee for mode[%s] # ziti-sdk-c/library/bind.c, from 1.17.0
+      - failed to initialize e2ee for mode[%s] # ziti-sdk-c/library/bind.c, from 1.17.0, until 1.18.7
       - failed to allocate plaintext buffer # ziti-sdk-c/library/connect.c
       - 'encryption failed: %s' # ziti-sdk-c/library/connect.c
+      - failed to initialize crypto method[%s] # ziti-sdk-c/library/bind.c and connect.c, from 1.18.8
+      - no TLS context to create e2ee engine from # ziti-sdk-c/library/e2ee/e2ee_tls.c
+      - 'failed to allocate e2ee engine: out of memory' # ziti-sdk-c/library/e2ee/e2ee_tls.c
+      - failed to create %s TLS engine for e2ee # ziti-sdk-c/library/e2ee/e2ee_tls.c
     capture: [ctx, connId, marker, service]
     retried: {subject: [service]}
     meaning: A local cryptographic operation failed, so the connection was closed or the process aborted.
@@ -417,8 +423,8 @@ signatures:
     operation: connect to a backend server
     texts:
       - 'failed to bridge ziti connection: %s' # ziti-sdk-c/library/conn_bridge.c
-      - ziti_accept failed! # ziti-sdk-c/library/zitilib.c
-      - ziti_accept() failed unexpectedly # ziti-sdk-c/library/zitilib.c
+      - ziti_accept failed! # ziti-sdk-c/library/zitilib.c, until 1.23.1
+      - ziti_accept() failed unexpectedly # ziti-sdk-c/library/zitilib.c, until 1.23.1
       - error reading from server %s hosted_server[%s] uv_err[%s] # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
       - error reading from server [%s](%s) # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
       - error receiving data from hosted service %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases

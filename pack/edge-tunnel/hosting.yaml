@@ -11,10 +11,13 @@ signatures:
     texts:
       - {text: 'unable to host service %s: %s', quote: bind-failed, values: [service]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - {text: 'not authorized to Bind service[%s]', quote: bind-failed, values: [service]} # ziti-sdk-c/library/bind.c, from 0.33.0
-      - {text: 'service[%s] is not available', values: [service]} # ziti-sdk-c/library/bind.c, from 1.4.4
+      - {text: 'service[%s] is not available', values: [service]} # ziti-sdk-c/library/bind.c, from 1.4.4, until 1.19.1
       - {text: 'hosted_service[%s] incoming connection failed: %s', values: [service]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
       - 'closing server fd[%s]: failed to accept client [%s/%s]' # ziti-sdk-c/library/zitilib.c
       - {text: 'incoming connection to service[%s] failed: %s', values: [service]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
+      - {text: 'server[%s](%s) service is not available', values: [_, service]} # ziti-sdk-c/library/bind.c, from 1.19.2
+      - {text: 'hosted_service[%s] failed to bind: %s', quote: bind-failed, values: [service]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 1.20.0
+      - {text: 'not hosting service[%s]: %s', values: [service]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c, from 1.23.0
     capture: [service, reason]
     harmless-note: This is expected after intentionally revoking Bind access or disabling the identity.
     retried: {success: [client-reached-controller], once: true}
@@ -61,15 +64,17 @@ signatures:
     program: sdk-c
     operation: host a service
     texts:
-      - 'failed to get session for service[%s]: %s/%s' # ziti-sdk-c/library/bind.c, from 0.33.0
-      - failed to get service[%s] details, scheduling re-try # ziti-sdk-c/library/bind.c, from 0.33.0
+      - 'failed to get session for service[%s]: %s/%s' # ziti-sdk-c/library/bind.c, from 0.33.0, until 1.19.1
+      - failed to get service[%s] details, scheduling re-try # ziti-sdk-c/library/bind.c, from 0.33.0, until 1.19.1
       - 'failed to list routers: %s' # ziti-sdk-c/library/bind.c, from 1.1.3
+      - 'server[%s](%s) failed to get session: %s/%s' # ziti-sdk-c/library/bind.c, from 1.19.2
+      - failed to get service details, scheduling re-try # ziti-sdk-c/library/bind.c, from 1.19.2
     capture:
       ctx: ctx
       connId: connId
       service: service
       code: code
-      bound: {field: text, regex: 'server\[[\d.]+\]\((.+?)\) (?:failed|bind) '}
+      bound: {shared: conn-service}
     harmless-note: >-
       One failure is expected around re-authentication or a controller restart. A lone `failed to list routers` with a
       not-found error only means that the controller is older than the client.
@@ -109,6 +114,7 @@ signatures:
       - confirm: Confirm that the service has a terminator.
         command: ziti edge list terminators 'service.name="{service,bound}"'
         expect: at least one row.
+    see-also: Before C SDK 1.20.0, a service can stay unbound after `failed to list routers` (openziti/ziti-sdk-c#1165).
 
   - id: host-bind-rejected
     title: Bind on an edge router failed or was rejected
@@ -125,7 +131,7 @@ signatures:
       connId: connId
       service: service
       router: router
-      bound: {field: text, regex: 'server\[[\d.]+\]\((.+?)\) (?:failed|bind) '}
+      bound: {shared: conn-service}
     harmless-note: This is expected around router and controller restarts.
     retried: {limit: 10m, subject: [service], success: [client-reached-router]}
     meaning: >-
@@ -463,6 +469,7 @@ signatures:
       - 'hosted_service[%s] client[%s] unsupported protocol %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - {text: 'cannot host service %s: %s', values: [service]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.15
       - {text: 'unexpected protocol id %s for service %s', values: [_, service]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - hosted_service[%s] failed to resolve listen identity '%s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 1.22.0
     capture: [service]
     meaning: >-
       Depending on the setting, the tunneler ignores it, drops the affected connections or does not host the service.

@@ -217,6 +217,20 @@ signatures:
       no-match:
         - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_cbs.c:483 new_ziti_host() creating host for service[billing] with host.v1 = {"address":"10.1.1.5","port":5432,"protocol":"tcp"}'
 
+  - id: host-intercept-only
+    title: Tunneler is set to host no services
+    category: clients
+    severity: info
+    program: edge-tunnel
+    texts:
+      - {text: 'not hosting service[%s]: tunneler is intercept-only', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c, from 1.23.0
+      - {text: 'stopping host for service[%s]: tunneler is intercept-only', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c, from 1.23.0
+    capture: {service: {shared: conn-service}}
+    harmless-note: This is expected on a device that is not meant to host.
+    meaning: In intercept-only mode, the tunneler creates no terminator although its identity may bind the service.
+    samples:
+      match: ['(7)[      900.000]    INFO tunnel-cbs:ziti_tunnel_cbs.c:770 apply_intercept_only() stopping host for service[billing]: tunneler is intercept-only']
+
   - id: story-service-hosted
     aliases: [client-service-offered]
     title: Tunneler started hosting a service

@@ -317,8 +317,9 @@ signatures:
       - failed hashing op[ # ziti-sdk-c/library/posture.c, older releases
       - failed hashing path[%s] op[ # ziti-sdk-c/library/posture.c
       - 'failed hashing path[%s] op[%s' # ziti-sdk-c/library/posture.c
-      - 'failed to get cert[%s] sig: %s' # ziti-sdk-c/library/posture.c, older releases
+      - 'failed to get cert[%s] sig: %s' # ziti-sdk-c/library/posture.c, until 1.18.9
       - 'failed to get process list: %s' # ziti-sdk-c/library/posture.c, older releases
+      - '%s: failed to get cert sig: %s' # ziti-sdk-c/library/posture.c, from 1.18.10
     capture: [ctx]
     retried: {limit: 10m}
     meaning: The client could not inspect the process list or an executable, so a process posture check may fail.

@@ -228,7 +228,7 @@ diagnoses:
         command: '@change-config'
         run-on: '{f.node}'
         warning: >-
-          a member with a new address is unreachable until re-added, and enrolled clients may keep the old one.
+          a member with a new address is unreachable until Raft has stored it, and enrolled clients may keep the old one.
           Restarting drops its connections.
       - case: the controller needs that address
         repair: Reissue the server certificate with {f.host} added to its SANs.

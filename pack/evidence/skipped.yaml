@@ -94,7 +94,7 @@ recipes:
       - do: "Add the output of `ziti edge list terminators -j 'limit none'`."
 
   - id: skipped-stack-sample
-    title: This is a goroutine dump from `ziti agent stack`, not a crash, and it shows no known bug and no pile-up
+    title: This is a goroutine dump from `ziti agent stack`, not a crash, and it shows no known bug, deadlock or pile-up
     steps:
       - do: "Attach it to the ticket if the process hangs."
 

@@ -59,7 +59,7 @@ signatures:
     texts:
       - 'bootstrap.bash: line %d: ZITI_%s: unbound variable' # bash
       - 'entrypoint.sh: line %d: ZITI_%s: unbound variable' # bash
-      - 'ERROR: ZITI_CTRL_ADVERTISED_ADDRESS and ZITI_ROUTER_ADVERTISED_ADDRESS must be set' # dist/dist-packages/linux/openziti-router/bootstrap.bash
+      - 'ERROR: ZITI_CTRL_ADVERTISED_ADDRESS and ZITI_ROUTER_ADVERTISED_ADDRESS must be set' # dist/dist-packages/linux/openziti-router/bootstrap.bash, until 1.1.15
     meaning: The startup script needs the variable that the error names, so it did not start the process.
     steps:
       - repair: Set the variable in the container's environment or, for a package, in bootstrap.env.

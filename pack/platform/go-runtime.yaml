@@ -253,6 +253,7 @@ signatures:
         frames: {regex: '^(?:[^\n]*\n){0,4}?github\.com/openziti/[^\n]*\.(?:[cC]lose|[pP]ush|Send|Lock|Shutdown)(?:\n|$)'}
         hint: ' minutes'
         level: [error, fatal, panic]
+    unless: [{lock-wait: {exists: true}}]
     capture: {crash: {shared: crash}, minutes: [{field: msg, regex: ', (\d+) minutes'}]}
     meaning: >-
       A goroutine has been waiting for {minutes|many} minutes in {crash.function|the function shown in the stack trace},
@@ -278,16 +279,46 @@ signatures:
           github.com/openziti/ziti/router/forwarder.(*Scanner).run(0xc0027c2e00)
           	github.com/openziti/ziti/router/forwarder/scanner.go:61 +0x125
 
+  - id: goroutine-waits-for-lock
+    title: Goroutine has waited minutes for a mutex
+    category: process
+    severity: error
+    when: [{lock-wait: {exists: true}, hint: ' minutes', level: [error, fatal, panic]}]
+    capture:
+      minutes: lock-wait
+      unit:
+        - {field: frames, regex: 'openziti/\w+/(?:v\d+/)?controller[/.]', text: ziti-controller}
+        - {field: frames, regex: 'openziti/\w+/(?:v\d+/)?router[/.]', text: ziti-router}
+      crash: {shared: waiting-in}
+    meaning: >-
+      A goroutine has been waiting {minutes|many} minutes for a mutex in {crash.function|the function shown below}. A
+      healthy process holds one only briefly, so whatever needs that lock is stuck, usually in a deadlock.
+    remedy: Keep the dump, and restart the process.
+    samples:
+      match:
+        - |-
+          goroutine 4711 [sync.Mutex.Lock, 12 minutes]:
+          sync.(*Mutex).Lock(...)
+          	sync/mutex.go:46
+          github.com/openziti/ziti/v2/router/forwarder.(*Scanner).scan(0xc0027c2e00)
+          	github.com/openziti/ziti/v2/router/forwarder/scanner.go:61 +0x125
+      no-match:
+        - |-
+          goroutine 4711 [sync.Cond.Wait, 95 minutes]:
+          sync.(*Cond).Wait(0xc0027c2e00)
+          	sync/cond.go:71 +0x85
+          github.com/openziti/ziti/v2/router/forwarder.(*Scanner).scan(0xc0027c2e00)
+          	github.com/openziti/ziti/v2/router/forwarder/scanner.go:61 +0x125
+
   - id: goroutines-share-stack
     title: Hundreds of goroutines have the same stack
     category: process
     severity: warning
     when: [{goroutines: {exists: true}, hint: 'goroutine ', level: [error, fatal, panic]}]
+    unless: [{lock-wait: {exists: true}}]
     capture:
       count: [{field: goroutines}]
-      crash: # the innermost OpenZiti function, or else the one that the goroutine started in
-        - {field: frames, regex: '(?m)^(github\.com/(?:openziti|netfoundry)/.+)$'}
-        - {field: frames, regex: '([^\n]+)$'}
+      crash: {shared: waiting-in}
     meaning: >-
       The dump shows {count|hundreds of} goroutines with the same stack, in {crash.function|the function shown below}.
       They may be leaking or blocked.
@@ -405,3 +436,25 @@ diagnoses:
     alternatives: [{cause: The process is busy, check: the count falls when the traffic does}]
     references: ["https://github.com/openziti/ziti/issues"]
     when: [{confidence: likely, steps: [{see: goroutines-share-stack, as: g}]}]
+
+  - id: process-hung-on-lock
+    title: Process is stuck on a lock
+    headline: 'Process is stuck on a lock in {wait.crash.function}'
+    resolved-headline: 'Process was stuck on a lock in {wait.crash.function}'
+    kind: fault
+    severity: error
+    summary: The dump shows a goroutine that has been waiting {wait.minutes} minutes for a mutex.
+    resolved-summary: The dump shows a goroutine that had been waiting {wait.minutes} minutes for a mutex.
+    cause: A healthy process holds one only briefly, so whatever needs that lock hangs, usually in a deadlock.
+    remedy:
+      - repair: Keep this dump, and restart the process.
+        command: '@restart {wait.unit|the systemd unit, such as ziti-router}'
+        run-on: the affected host
+        warning: this drops its connections until clients reconnect.
+        cluster-warning: In a cluster, restart one controller at a time, to keep quorum.
+      - confirm: Confirm that the operation that hung now completes.
+      - prevent: Upgrade to the latest patch release. If that also hangs, report it with the full dump.
+    confirm: [{command: '@dump-stack', expect: the same goroutine with a longer wait}]
+    alternatives: [{cause: The goroutine that holds the lock is waiting for a stalled disk or peer., check: the dump has it in a system call or in `IO wait`.}]
+    references: ["https://github.com/openziti/ziti/issues"]
+    when: [{confidence: certain, steps: [{see: goroutine-waits-for-lock, as: wait}]}]

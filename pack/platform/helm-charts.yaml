@@ -61,13 +61,14 @@ signatures:
       - cluster-migrate requires .Values.cluster.trustDomain and # helm-charts ziti-controller/templates/_helpers.tpl:183
       - cluster-join requires .Values.%s to be set # helm-charts ziti-controller/templates/_helpers.tpl:189
       - cluster-join requires .Values.cluster.trustDomain and # helm-charts ziti-controller/templates/_helpers.tpl:189
+      - cluster-join requires the joining node to chain to the cluster's shared edge root. # helm-charts ziti-controller/templates/_helpers.tpl, from 3.3.0
     meaning: The selected cluster mode needs the value named in the error. Helm made no changes.
     causes:
       - cause: '`trustDomain` (the same on every member) or `nodeName` (unique to each) is not set.'
         if: {text: [trustDomain]}
       - cause: >-
           The joining member's `edgeSignerPki.alternativeIssuer` is not set to the first member's
-          `<first-release>-edge-root-issuer` in the same namespace.
+          `<first-release>-edge-root-issuer` in the same namespace. Newer charts also accept `edgeSignerPki.caSecretName`.
         check: run `kubectl -n <namespace> get issuer`.
         if: {text: [alternativeIssuer]}
       - cause: The joining member's `endpoint` is not set to the first member's HOST:PORT, without `tls:`.

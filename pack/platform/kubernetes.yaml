@@ -683,9 +683,40 @@ signatures:
       - 'INFO: CLI agent is responsive' # helm-charts ziti-controller/templates/configmap.yaml:44
       - 'INFO: Ziti cluster initialized' # helm-charts ziti-controller/templates/configmap.yaml:71
       - 'INFO: Ziti cluster join completed' # helm-charts ziti-controller/templates/configmap.yaml:119
+      - 'INFO: join attempt %s: ziti agent cluster add %s' # helm-charts ziti-controller/templates/configmap.yaml, from 3.3.0
     meaning: The `cluster-init` or `cluster-join` container reports its progress. This is expected on the first startup.
     samples:
       match: ['{"level":"error","msg":"INFO: Ziti cluster join completed"}']
+
+  - id: controller-pod-join-failed
+    title: Controller pod failed to join the cluster
+    category: deployment
+    severity: error
+    symptom: true
+    program: deployment
+    texts:
+      - 'ERROR: failed to join cluster at %s after %s attempts' # helm-charts ziti-controller/templates/configmap.yaml, from 3.3.0
+      - 'WARN: join attempt %s failed; retrying in %s' # helm-charts ziti-controller/templates/configmap.yaml, from 3.3.0
+      - 'ERROR: controller agent at %s did not respond within %s' # helm-charts ziti-controller/templates/configmap.yaml, from 3.3.0
+    harmless:
+      - {then: [controller-pod-setup-progress], when: {text: 'WARN: join attempt'}, within: 5m}
+    meaning: >-
+      The `cluster-join` container could not add this controller. It exits after its last attempt, and Kubernetes
+      restarts it. The pod is not ready until it has joined.
+    resolved-meaning: The `cluster-join` container could not add this controller, so the pod was not ready.
+    steps:
+      - investigate: Analyze the logs of all containers in the pod, which have the reason.
+        command: kubectl -n {.namespace} logs {.pod} --all-containers | zlog
+        run-on: a host with kubectl access
+      - repair: >-
+          Correct that error. `cluster.endpoint` must be a reachable member, which must trust this controller's
+          certificate. The container retries automatically.
+      - confirm: Confirm that the pod is ready.
+        command: kubectl -n {.namespace} get pod {.pod}
+        expect: all containers ready.
+        run-on: a host with kubectl access
+    samples:
+      match: ['{"level":"error","msg":"ERROR: failed to join cluster at ctrl1.test:6262 after 10 attempts"}']
 
   - id: cluster-migration-failed
     title: Kubernetes Job failed, possibly the standalone-to-cluster migration

@@ -225,7 +225,7 @@ signatures:
     when:
       - {msg: 'accept failed, exiting'}
     capture:
-      listener: {field: _context, regex: '^(\S+:\d+)$'}
+      listener: {shared: listener}
     meaning: >-
       An accept error shut down the listener on {listener|one port}. The process keeps running, but that port is
       unusable until it restarts.

@@ -83,8 +83,10 @@ signatures:
       - unable to report circuit fault, no control channel for controller # router/forwarder/faulter.go, from 1.8.0-pre1
       - no control channel for controller # router/forwarder/faulter.go, until 1.7.2
       - error sending fault report # router/forwarder/faulter.go
-      - control channel not available # router/handler_xgress/close.go
-      - error sending fault # router/handler_xgress/close.go
+      - control channel not available # router/handler_xgress/close.go, until 2.0.8
+      - error sending fault # router/handler_xgress/close.go, until 2.0.8
+      - giving up on circuit fault, controller may still hold the circuit # router/forwarder/endpoint_faulter.go, from 2.0.9
+      - cannot report circuit endpoint fault, no controller for circuit # router/forwarder/faulter.go, from 2.0.9
     capture: [ctrlId, circuitId, error]
     harmless-note: This is expected while a controller restarts.
     harmless:

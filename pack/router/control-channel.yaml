@@ -175,7 +175,7 @@ signatures:
         command: '@restart ziti-router'
         run-on: the router's host
         warning: this drops connections through the router until clients reconnect.
-    see-also: Before 2.1.0, a reconnected router could remain unregistered until it restarted (openziti/ziti#4196).
+    see-also: Before 1.6.23 and 2.0.4, a reconnected router could remain unregistered until it restarted (openziti/ziti#4196).
     samples:
       match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"duplicate channel with id ctrl2","file":"github.com/openziti/ziti/router/env/ctrls.go:217","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func3","level":"error","msg":"unable to connect controller, stopping retries.","time":"2026-11-22T20:02:53.474Z"}'
@@ -252,7 +252,7 @@ signatures:
         expect: true in its ONLINE column.
     see-also: >-
       `{quote:router-connected}` confirms recovery. The false timeout during a reconnect is
-      openziti/ziti#4248, fixed in 2.1.0.
+      openziti/ziti#4248, fixed in 2.0.4.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/router/router.go:760","func":"github.com/openziti/ziti/router.(*Router).startControlPlane.func1","level":"fatal","msg":"unable to connect to any controllers before timeout","time":"2026-11-22T20:02:53.474Z"}'

@@ -82,7 +82,7 @@ signatures:
     steps:
       - repair: Upgrade the controllers to 2.x, or return the router to 1.x.
         upgrades: controller
-        upgrades-to: '2.0.3'
+        upgrades-to: '2.0.9'
         for: does-not-support
       - repair: If the controller is not running, start it.
         command: '@start ziti-controller'
@@ -206,14 +206,17 @@ signatures:
     program: router
     operation: maintain a control channel
     texts:
-      - {text: 'no heartbeat response from controller in time, closing control channel', quote: heartbeat-missed} # router/env/ctrl.go, from 2.1.0-pre2
-      - error closing unresponsive control channel # router/env/ctrl.go, from 2.1.0-pre2
+      - {text: 'no heartbeat response from controller in time, closing control channel', quote: heartbeat-missed} # router/env/ctrl.go, from 2.0.4, until 2.0.6 and 2.1.0-pre2
+      - error closing unresponsive control channel # router/env/ctrl.go, from 2.0.4
+      - {text: 'no heartbeat response from controller in time, reconnecting control channel', quote: heartbeat-missed} # router/env/ctrl.go, from 2.0.7
+      - {text: 'no heartbeat response from controller since reconnecting, closing control channel', quote: heartbeat-missed} # router/env/ctrl.go, from 2.0.7
+      - error reconnecting unresponsive control channel # router/env/ctrl.go, from 2.0.7
     capture: [address, timeSinceLastResponse, error]
     harmless-note: One occurrence is expected when a controller's host goes down.
     retried: {limit: 10m, once: true}
     meaning: >-
       The controller did not respond within `ctrl.heartbeats.closeUnresponsiveTimeout` (30 seconds by default), so the
-      router closed the control channel to reconnect.
+      router dropped the connection.
     resolved-meaning: The router closed the silent control channel, and later reconnected.
     causes:
       - cause: The controller's host is down or suspended, or the network path has failed.
@@ -226,8 +229,22 @@ signatures:
       - recipe: recipe-reach-controller
         with: {controller: '{.host}', control-port: '{.port}'}
     see-also: >-
-      `{quote:router-connected}` marks recovery. Before 2.1.0, a router may keep a dead control channel
+      `{quote:router-connected}` marks recovery. Before 2.0.4, a router may keep a dead control channel
       for about 15 minutes without logging this message (openziti/ziti#4247).
+
+  - id: router-gave-up-controller
+    title: Router will not reconnect to a controller
+    category: routers
+    severity: info
+    program: router
+    texts:
+      - {text: 'controller is no longer known, not reconnecting', level: info} # router/env/ctrls.go, from 2.0.4
+    capture: [ctrlId]
+    meaning: >-
+      The control channel closed, and {ctrlId|the controller} is not in the router's list of controllers, so the router
+      does not dial it again. That does no harm as the router shuts down, or if that controller dials the router.
+    samples:
+      match: ['{"ctrlId":"ctrl1","level":"info","msg":"controller is no longer known, not reconnecting"}']
 
   - id: saved-controller-list-unusable
     aliases: [router-side-endpoints-file]

@@ -276,7 +276,8 @@ signatures:
     operation: load certificates
     texts:
       - could not parse x509 certificate data # router/state/manager.go, from 0.32.0-alpha-1
-      - could not parse x509 certificate data for TLS client verification # router/state/cert_validating_identity.go, from 2.0.0-pre12
+      - could not parse x509 certificate data for TLS client verification # router/state/cert_validating_identity.go, from 2.0.0-pre12, until 2.0.3
+      - could not parse intermediate certificate data for %s # router/state/cert_origin.go, from 2.0.4
     capture: [kid, error]
     meaning: >-
       The router skips this CA and rejects client certificates that it issued. The error is logged whenever any client
@@ -350,6 +351,7 @@ signatures:
     texts:
       - "posture check evaluation panicked, treating as failed: %s\n%s" # router/posture/errors.go, from 1.6.20
       - {text: 'invalid semantic, expected %s or %s got [%s]', file: router/posture/process.go, level: panic} # from 0.32.0-alpha-1
+      - panic during posture re-evaluation # router/state/manager.go, from 2.0.9
     capture: [postureCheckId, postureCheckName]
     meaning: >-
       Evaluating a posture check caused a panic. In 1.6.20, and in 2.0.3 and later, the router keeps running and denies
@@ -372,7 +374,7 @@ signatures:
         warning: restarting drops the client's connections.
         for: mac-check
       - prevent: >-
-          To stop the stack traces, upgrade the router to 2.0.5 or 2.1.0 (openziti/ziti#4318). The denial is correct.
+          To stop the stack traces, upgrade the router to the latest 2.0 patch release (openziti/ziti#4318, fixed in 2.0.5). The denial is correct.
         upgrades: router
         for: mac-check
       - check: Inspect the posture check for missing fields.

@@ -211,6 +211,44 @@ signatures:
       - recipe: recipe-use-router-token
     see-also: This error is the `cause` of a `COULD_NOT_PROCESS_CSR` response, wrapped in `enrollment failure`.
 
+  - id: router-csr-has-spiffe-id
+    title: Controller rejects the router's CSR because it has a SPIFFE ID
+    resolved-headline: Controller rejected the router's CSR because it had a SPIFFE ID
+    category: routers
+    severity: critical
+    operation: enroll a router
+    texts:
+      - rejected router CSR that requests a SPIFFE ID # controller/model/enrollment_mod_erott.go, from 1.6.23 and 2.0.9
+      - the router %s CSR requests SPIFFE ID %s, router CSRs may not request SPIFFE IDs # controller/model/enrollment_mod_erott.go
+      - 'enrollment failed received HTTP status [%s]: %sthe router %s CSR requests SPIFFE ID %s, router CSRs may not request SPIFFE IDs' # router/enroll/enroll.go
+    capture:
+      routerId: routerId
+      uri: [uri, {field: text, regex: 'requests SPIFFE ID ([^\s,]+),'}]
+    meaning: >-
+      From 1.6.23 and 2.0.9, only the controller may assign a SPIFFE ID. A router that requests one can neither enroll nor
+      renew its certificates.
+    resolved-meaning: From 1.6.23 and 2.0.9, a router that requests a SPIFFE ID can neither enroll nor renew its certificates.
+    steps:
+      - repair: Remove {uri|the spiffe entry} from `edge.csr.sans.uri`, or from `csr.sans.uri` if the router has no `edge` section.
+        command: '@edit-config ziti-router'
+        run-on: the router's host
+      - case: the router was enrolling
+        repair: Enroll it again with the same token, which the rejection did not use up.
+        run-on: the router's host
+      - case: otherwise
+        repair: Restart it before its certificates expire, so that its next renewal uses the change.
+        command: '@restart ziti-router'
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
+    references: ["https://github.com/openziti/ziti/security/advisories/GHSA-5m4x-r6jg-v3wq"]
+    samples:
+      match:
+        - '{"csrType":"server","level":"warning","msg":"rejected router CSR that requests a SPIFFE ID","routerId":"r1","uri":"spiffe://zone.test/router/r1"}'
+        - '{"error":"ROUTER_CSR_SPIFFE_ID_NOT_ALLOWED: the router client CSR requests SPIFFE ID spiffe://zone.test/r1, router CSRs may not request SPIFFE IDs","level":"error","msg":"request to extend edge router enrollment failed"}'
+
   - id: router-enrolled-but-files-not-written
     title: Router enrolled but could not save its certificates
     category: routers

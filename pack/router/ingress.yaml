@@ -77,7 +77,7 @@ signatures:
       - no controller available, cannot create circuit # router/xgress_edge/listener.go
     capture: [connId, identityId, token, service]
     harmless-note: >-
-      This is expected for a few seconds after the router starts and, from 2.1, while its only controller restarts.
+      This is expected for a few seconds after the router starts and, from 2.0.4, while its only controller restarts.
     harmless:
       - {start: 1m}
     retried: {limit: 10m, success: [router-reached-controller]}
@@ -85,7 +85,7 @@ signatures:
     resolved-meaning: Without a usable control channel, the router rejected its clients' dials.
     causes:
       - cause: >-
-          The controller has been unreachable since the router started or, in 2.1 and later, unresponsive for 30
+          The controller has been unreachable since the router started or, in 2.0.4 and later, unresponsive for 30
           seconds.
         check: >-
           the router logs `unable to connect controller`, and `ziti edge list edge-routers 'limit none'` shows it as

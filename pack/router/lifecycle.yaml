@@ -69,4 +69,6 @@ signatures:
     meaning: >-
       The router received updated controller endpoints or a new leader. `removing old ctrl` means that a controller
       has left the cluster or changed its address.
-    see-also: If a 1.3.0 or 1.3.1 controller made the router remove every endpoint, see `defect-ziti-2692`.
+    see-also: >-
+      If a 1.3.0 or 1.3.1 controller made the router remove every endpoint, see `defect-ziti-2692`. Before 1.6.23 and
+      2.0.9, an outdated list can make it drop a controller that is still a member (openziti/ziti#4573 and #4753).

@@ -355,16 +355,16 @@ signatures:
     program: router
     operation: establish a link
     texts:
-      - gave up announcing link states after reconnect; this controller cannot route over or prune this router's links until it reconnects # router/link/link_registry.go, from 2.1.0-pre2
-      - failed to send router links on reconnect # router/link/link_registry.go
+      - gave up announcing link states after reconnect; this controller cannot route over or prune this router's links until it reconnects # router/link/link_registry.go, from 2.0.4, until 2.0.7
+      - failed to send router links on reconnect # router/link/link_registry.go, until 1.6.21 and 2.0.7
     capture: [ctrlId, error]
-    harmless-note: In 2.1 and later, `failed to send` is harmless unless `gave up` follows.
+    harmless-note: In 2.0.4 to 2.0.7, `failed to send` is harmless unless `gave up` follows.
     harmless:
       - {when: {msg: failed to send router links on reconnect}, without: [link-news-not-sent-by-router], within: 10m}
     retried: {}
     meaning: >-
-      {ctrlId|A controller} missed a link update, so it may ignore working links or route over dead ones.
-      The router tries once in 2.0 and earlier, and three times in later versions.
+      {ctrlId|A controller} missed a link update, so it may ignore working links or route over dead ones. The router does
+      not keep retrying, which is a known bug (openziti/ziti#4453), fixed in 1.6.22 and 2.0.8.
     causes:
       - cause: The control channel was congested or dropped again immediately.
         check: look for `unable to connect controller` or `disconnected` nearby.
@@ -417,14 +417,16 @@ signatures:
     program: router
     operation: establish a link
     texts:
-      - unable to mark link as %s, link destination not present in registry # router/link/link_events.go
-      - unable to mark link as %s, link state not present in registry # router/link/link_events.go
+      - unable to mark link as %s, link destination not present in registry # router/link/link_events.go, until 1.6.21 and 2.0.7
+      - unable to mark link as %s, link state not present in registry # router/link/link_events.go, until 2.1.0-pre2
       - error closing link # router/link/link_events.go
       - error closing existing link # router/link/link_events.go, from 1.6.7
       - link was re-applied, should not happen, not making any changes # router/link/link_registry.go, from 0.32.1
       - error closing duplicate link # router/link/link_registry.go
       - error closing xlink listener # router/link/subsystem.go, from 2.1.0-pre2
       - error closing link after accept error # router/xlink_transport/dialer.go
+      - closing dialed link, its destination is not present in registry # router/link/link_events.go, from 1.6.22 and 2.0.8
+      - closing dialed link, its state is not present in registry # router/link/link_events.go, from 1.6.22 and 2.0.8
     capture: [linkId, linkKey, linkDest, ctrlId, error]
     meaning: The router hit a minor error while closing or replacing a link or a link listener.
 
@@ -438,11 +440,13 @@ signatures:
       - error sending link fault # router/handler_ctrl/dial.go, until 1.8.0-pre5
       - failed to notify of invalid link # router/forwarder/faulter.go
       - failed to send router fault when duplicate link detected # router/link/link_registry.go
-      - error sending router link message # router/link/link_registry.go
+      - error sending router link message # router/link/link_registry.go, until 2.1.0-pre2
       - error sending router link state message # router/link/link_registry.go, from 1.6.6
       - failed to queue send of router link state message # router/link/link_registry.go, from 1.6.6
       - timeout sending new router links # router/link/link_registry.go, from 0.32.0
       - timeout sending link fault # router/link/link_registry.go, from 0.32.0
+      - link states not yet announced after reconnect, will retry # router/link/link_registry.go, from 1.6.22 and 2.0.8
+      - failed to send fault for closed detached link # router/link/link_registry.go, from 2.1.0-pre4
     capture: [linkId, ctrlId, error]
     harmless-note: This is expected while a controller restarts.
     meaning: >-

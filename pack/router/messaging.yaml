@@ -33,7 +33,9 @@ signatures:
     program: router
     operation: update controller endpoints
     texts:
-      - error sending request for latest cluster members to leader # router/handler_ctrl/update_ctrl_addresses.go, from 2.0.0-pre1
+      - error sending request for latest cluster members to leader # router/handler_ctrl/update_ctrl_addresses.go, from 2.0.0-pre1, until 2.0.8
+      - error sending request for latest cluster members # router/handler_ctrl/update_ctrl_addresses.go, from 2.0.9
+      - too many controller endpoint lists waiting, dropped them and requesting latest set from leader # router/handler_ctrl/update_ctrl_addresses.go, from 2.0.9
     capture: [ctrlId, error]
     harmless-note: Isolated occurrences are harmless.
     meaning: The router repeats the request every 30 seconds, and uses the controllers that it knows until then.
@@ -49,6 +51,7 @@ signatures:
       - unknown setting type, ignored # router/handler_ctrl/settings.go
       - unhandled fault subject # router/handler_ctrl/fault.go
       - older syncId [%s], ignoring # router/state/apiSessionAdded.go
+      - new controller address is empty, ignored # router/handler_ctrl/settings.go, from 1.6.23 and 2.0.9
     capture: [routerId, subject]
     meaning: >-
       The message was outdated, described the router itself or had a type that this router version does not handle.

@@ -9,8 +9,8 @@ signatures:
     program: router
     operation: listen on a port
     texts:
-      - 'API proxy server error: %s' # router/internal/apiproxy/proxy.go
-      - API server disrupted, attempting to restart # router/internal/apiproxy/proxy.go
+      - 'API proxy server error: %s' # router/internal/apiproxy/proxy.go, until 1.6.22 and 2.0.8
+      - API server disrupted, attempting to restart # router/internal/apiproxy/proxy.go, until 1.6.22 and 2.0.8
     capture:
       cause: cause
       listen-port: {field: text, regex: 'listen tcp\d? \S*:(\d+): '}
@@ -46,6 +46,24 @@ signatures:
         command: '@status ziti-router'
         expect: it is still running a minute after its start.
         run-on: the router's host
+
+  - id: router-api-proxy-removed
+    title: Router ignores edge.apiProxy, which was removed
+    category: routers
+    severity: warning
+    program: router
+    texts:
+      - '[edge.apiProxy] is no longer supported and will be ignored' # router/env/config_edge.go, from 1.6.23 and 2.0.9
+    harmless-note: This is harmless if no client used the router to reach the controller's API.
+    harmless: [{start: 1m}]
+    meaning: The router no longer forwards requests to the controller's API, so clients that used that port cannot connect.
+    steps:
+      - repair: Point any such client at the controller, directly or through a load balancer that passes TLS through.
+      - repair: Remove the `edge.apiProxy` section.
+        command: '@edit-config ziti-router'
+        run-on: the router's host
+    samples:
+      match: ['{"level":"warning","msg":"[edge.apiProxy] is no longer supported and will be ignored"}']
 
   - id: router-inner-start-failed
     title: Router failed to initialize an internal component
@@ -290,6 +308,8 @@ signatures:
       - connectEvents.fullSyncInterval greater than allowed maximum of %s # router/env/config.go, from 1.2.0
       - connectEvents.maxQueuedEvents less than allowed minimum of %s # router/env/config.go, from 1.2.0
       - connectEvents.maxQueuedEvents greater than allowed maximum of %s # router/env/config.go, from 1.2.0
+      - ctrl.rateLimiter.timeout is below the terminator establishment timeout # router/env/config.go, from 2.0.7
+      - link heartbeat timing in router config is invalid, using the defaults # router/link/local_config.go, from 2.1.0-pre3
     meaning: >-
       The named setting is malformed or out of range, so the router uses the default or the nearest valid value. The
       message about `fullSyncInterval` and a `positive integer` actually refers to `maxQueuedEvents`.
@@ -337,6 +357,9 @@ signatures:
     texts:
       - failed to send metrics message # router/ctrl_reporter.go
       - Failed to encode metrics message # router/ctrl_reporter.go
+      - metrics backlog full, dropping oldest undelivered messages # common/metrics/ctrl_reporter.go, from 1.6.23 and 2.0.9
+      - no controller accepted metrics message, retrying on next report # common/metrics/ctrl_reporter.go, from 1.6.23 and 2.0.9
+      - failed to encode metrics message, dropping it # common/metrics/ctrl_reporter.go, from 1.6.23 and 2.0.9
     capture: [ctrlId, error]
     meaning: >-
       The metrics go to another controller or are sent later. Repeated failures for one controller suggest a slow or
@@ -395,8 +418,10 @@ signatures:
     program: router
     operation: report to a controller
     texts:
-      - unable to marshal Listeners for UpdateLinkListeners # router/router.go, from 2.1.0-pre2
-      - failed to send UpdateLinkListeners to controller # router/router.go, from 2.1.0-pre2
+      - unable to marshal Listeners for UpdateLinkListeners # router/router.go, from 2.1.0-pre2, until 2.1.0-pre2
+      - failed to send UpdateLinkListeners to controller # router/router.go, from 2.1.0-pre2, until 2.1.0-pre2
+      - unable to marshal link listeners # router/link/link_registry.go, from 2.1.0-pre3
+      - failed to send link listeners to controller, will retry # router/link/link_registry.go, from 2.1.0-pre3
     capture: [ctrlId, error]
     meaning: The controller will receive the new link addresses when the router next connects.
 
@@ -507,7 +532,7 @@ signatures:
     program: router
     operation: maintain a control channel
     texts:
-      - {text: 'control channel closed, controller unregistered', level: info} # router/env/ctrls.go, from 2.1.0-pre2
+      - {text: 'control channel closed, controller unregistered', level: info} # router/env/ctrls.go, from 2.0.4
       - {text: 'currently subscribed controller has changed, resubscribing', level: info} # router/state/manager.go, from 1.3.0
     capture: [ctrlId, ch, change]
     harmless-note: This is expected whenever a controller restarts.
@@ -515,8 +540,7 @@ signatures:
       - {when: {msg: currently subscribed controller has changed}}
     retried: {limit: 10m, once: true}
     meaning: >-
-      The connection to {ctrlId|a controller} closed. The router reconnects automatically, but carries no new circuits
-      while it has no controller.
+      The connection to {ctrlId|a controller} closed. The router carries no new circuits while it has no controller.
     resolved-meaning: Until the router reconnected, {ctrlId|the controller} could not route new circuits through it.
     causes:
       - cause: The controller stopped, restarted or closed the connection.

@@ -200,6 +200,7 @@ signatures:
       - no controller available, unable to remove terminator # router/xgress_edge/fabric.go, until 2.0.0-pre3
       - failed to remove terminator after edge session was removed # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
       - error while removing tunnel terminator # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
+      - failed to send remove terminators v2 request # router/xgress_edge/hosted.go, from 2.0.7
     capture: [terminatorId, ctrlId, error]
     harmless-note: This is expected for a few minutes after many hosting applications restart.
     harmless:
@@ -260,7 +261,7 @@ signatures:
         check: read its log.
     steps:
       - case: the application uses a Go SDK before 1.5.4
-        repair: Upgrade the router to 2.0.1 or later, or rebuild the hosting application with Go SDK 1.5.4 or later.
+        repair: Upgrade the router to the latest 2.0 patch release, or rebuild the hosting application with Go SDK 1.5.4 or later.
         upgrades: router
         warning: upgrading restarts the process and drops its connections.
         versions: <2.0.1
@@ -456,8 +457,8 @@ signatures:
       - health event send failed # router/xgress_edge_tunnel/fabric.go
     capture: [terminator, precedence, cost, checkPassed, routerId, error]
     harmless-note: >-
-      `failed to update bind, no listener found` is harmless when `func` ends in `processHealthEvent`: 2.1.0-pre2 and
-      earlier log it for every health report, and only the controller's health counters are affected. From
+      `failed to update bind, no listener found` is harmless when `func` ends in `processHealthEvent`: routers
+      log it for every health report, and only the controller's health counters are affected. From
       `processUpdateBind`, it is harmless only while the application is disconnecting.
     harmless:
       - {when: {msg: 'failed to update bind, no listener found', func: processHealthEvent}}

@@ -80,6 +80,11 @@ signatures:
       - failed to get api session from ctrl[%s] api_session_state[%s] %s[%s] %s # ziti-sdk-c/library/ziti.c, until 1.0
       - no auth method configured # ziti-sdk-c/library/external_auth.c, older releases
       - unexpected OIDC response # ziti-sdk-c/library/oidc.c
+      - OIDC auth failed (%s %s), attempt %s; retrying in %s # ziti-sdk-c/library/oidc.c, from 1.18.9
+      - OIDC auth kept failing for the whole retry window, giving up after %s attempts # ziti-sdk-c/library/oidc.c, from 1.18.9
+      - OIDC auth rate limited for %s s, longer than the %s s left in the retry window; giving up after %s attempts # ziti-sdk-c/library/oidc.c, from 1.18.9
+      - 'controller kept answering with a server error (%s %s): looking for another one' # ziti-sdk-c/library/oidc.c, from 1.23.0
+      - failed to create OIDC authentication method # ziti-sdk-c/library/ziti.c, from 1.20.0
     capture:
       identity: identity
       ctx: ctx
@@ -126,7 +131,7 @@ signatures:
       - id: external-provider
         cause: The request that failed went to the external identity provider.
         if: {text: [ext_oidc.c]}
-      - {id: controller-answered, if: {text: [software caused connection abort, not authorized, Unauthorized]}}
+      - {id: controller-answered, if: {text: [software caused connection abort, certificate verify failed, not authorized, Unauthorized]}}
       - {id: controller-unavailable, if: {text: [CONTROLLER_UNAVAILABLE]}}
       - {id: invalid-auth, if: {text: [INVALID_AUTH]}}
     steps:
@@ -347,6 +352,9 @@ signatures:
       - canceling stale in-flight token refresh to force a new attempt # ziti-sdk-c/library/ext_oidc.c, from 1.18.5
       - 'forced session refresh did not start: %s/%s' # ziti-sdk-c/library/ziti.c
       - 'cannot refresh: auth_method was never set up' # ziti-sdk-c/library/ziti.c
+      - no controller could be reached (%s/%s), retrying provider[%s] in %s # ziti-sdk-c/library/oidc.c, from 1.23.0
+      - 'waiting for the secondary external login: refresh did not start: %s/%s' # ziti-sdk-c/library/ziti.c, from 1.23.0
+      - 'failed[%s] to refresh undelivered session: %s %s' # ziti-sdk-c/library/legacy_auth.c, from 1.25.0
     capture:
       ctx: ctx
       attempt: attempt
@@ -373,7 +381,9 @@ signatures:
       - repair: If the identity uses an identity provider, log in again (ziti-edge-tunnel 1.3 and later).
         command: '@tunneler ext-jwt-login -i {.file,.identity-file|the full path of the identity file} -p {.signer,provider-name|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
-    see-also: C SDK 1.18.5 fixed stuck OIDC refresh requests (openziti/ziti-sdk-c#1117).
+    see-also: >-
+      C SDK 1.18.5 fixed stuck OIDC refresh requests (openziti/ziti-sdk-c#1117), and 1.20.0 retries an OIDC
+      authentication that failed while the network was down (#1185).
 
   - id: client-token-has-no-lifetime
     title: Client received an OIDC token without a lifetime
@@ -444,6 +454,31 @@ signatures:
       match:
         - '(7)[       12.000]    WARN ziti-sdk:legacy_auth.c:333 legacy_timer_cb() session expired according to local clock'
 
+  - id: client-session-issued-expired
+    title: Client discards each new API session as expired
+    category: clients
+    severity: error
+    program: sdk-c
+    operation: authenticate
+    texts:
+      - controller issued api session[%s] that is already expired # ziti-sdk-c/library/legacy_auth.c, from 1.20.0
+    retried: {limit: 10m, once: true}
+    meaning: >-
+      The controller accepted the identity, but the session's expiry had already passed by the client's clock. The
+      identity has no services.
+    resolved-meaning: The controller accepted the identity, but each session had expired by the client's clock.
+    steps:
+      - check: Compare the client's clock with the controller's.
+        command: '@show-clock'
+        expect: the real date and time on both hosts.
+        run-on: the client
+      - repair: Enable time synchronization on the host whose clock is wrong.
+        command: sudo timedatectl set-ntp true
+        run-on: the affected host
+        warning: a large clock change can expire API sessions on that host.
+    samples:
+      match: ['(7)[        0.310]   ERROR ziti-sdk:legacy_auth.c:306 legacy_session_cb() legacy_auth[https://c.test:1280]: controller issued api session[as1] that is already expired']
+
   - id: client-browser-login-needed
     title: Identity requires an external OIDC login
     category: clients
@@ -453,6 +488,9 @@ signatures:
     texts:
       - {text: 'ztx[%s/%s] ext auth event received', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.2.0
       - 'ztx[%s] ext auth: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.2.0
+      - waiting for the external login of signer[%s] # ziti-sdk-c/library/ziti.c, from 1.20.0
+      - 'controller wants the external login of signer[%s]: the secondary token is missing or invalid' # ziti-sdk-c/library/ziti.c, from 1.20.0
+      - token of the secondary external signer has expired # ziti-sdk-c/library/ziti.c, from 1.20.0
     capture:
       identity: identity
       identity-file: {field: msg, regex: '^ztx\[([^\]]+?\.json)[/\]]'}
@@ -485,8 +523,12 @@ signatures:
       - 'failed to get external authentication token: %s/%s' # ziti-sdk-c/library/external_auth.c, from 1.1.0
       - redirect_uri was not called in time # ziti-sdk-c/library/ext_oidc.c, from 1.1.1
       - controller did not respond within %sms; closing browser callback # ziti-sdk-c/library/ext_oidc.c, from 1.16.0
-      - 'no code parameter found: %s' # ziti-sdk-c/library/ext_oidc.c, from 1.1.0
+      - 'no code parameter found: %s' # ziti-sdk-c/library/ext_oidc.c, from 1.1.0, until 1.23.1
       - 'ztx[%s/%s] authorization flow cannot continue: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.3.5
+      - 'external token rejected: %s' # ziti-sdk-c/library/external_auth.c, from 1.20.0
+      - 'external JWT iss[%s] has expired: rejected' # ziti-sdk-c/library/external_auth.c, from 1.20.0
+      - 'external JWT iss[%s] is the one that was turned down: rejected' # ziti-sdk-c/library/external_auth.c, from 1.20.0
+      - 'the identity provider refused the login: %s' # ziti-sdk-c/library/ext_oidc.c, from 1.24.0
     capture:
       identity: identity
       ctx: ctx
@@ -508,7 +550,7 @@ signatures:
           The controller rejected the token because no identity has the user's external ID, or the issuer or audience
           does not match the signer.
         check: run `ziti edge list ext-jwt-signers`.
-        if: {not-text: [redirect_uri was not called, no code parameter, failed to get external authentication token]}
+        if: {not-text: [redirect_uri was not called, no code parameter, refused the login, failed to get external authentication token]}
       - {id: redirect-uri-not, confirmed-by: [redirect_uri was not called in time]}
       - id: method-unsupported
         cause: The auth policy requires a secondary authentication method that this client does not support.
@@ -517,7 +559,7 @@ signatures:
       - id: signer-not-found
         cause: The auth policy requires a signer that is disabled, or that has no `externalAuthUrl` or `clientId`.
         if: {text: [signer not found]}
-      - {id: no-token, if: {text: [no code parameter, failed to get external authentication token]}}
+      - {id: no-token, if: {text: [no code parameter, refused the login, failed to get external authentication token]}}
     steps:
       - investigate: Find out in the identity provider's log why it issued no token.
         for: no-token
@@ -667,6 +709,7 @@ signatures:
       - {text: 'failed to configure OIDC[%s] client: %s/%s', values: [endpoint]} # ziti-sdk-c/library/ha_auth.c, older releases
       - {text: 'failed to configure OIDC[%s] client: %s', values: [endpoint]} # ziti-sdk-c/library/oidc_auth.c, until 1.9.13
       - invalid provider URL[%s] # ziti-sdk-c/library/oidc.c
+      - 'oidc[internal] OIDC configuration is not available: %s %s' # ziti-sdk-c/library/oidc.c, from 1.20.0
     capture:
       url: url
       code: code

@@ -16,6 +16,11 @@ signatures:
       - CONTROLLER_UNAVAILABLE(software caused connection abort) # ziti-sdk-c/library/ziti_ctrl.c
       - 'CONTROLLER_UNAVAILABLE[%s] software caused connection abort' # ziti-sdk-c/library/ziti.c
       - 'failed to get controller version: %s/software caused connection abort' # ziti-sdk-c/library/ziti.c, from 1.1.0
+      - 'request[%s] failed: -103(%s)' # ziti-sdk-c/library/ziti_ctrl.c, from 1.20.1, with the reason
+      - 'request[%s] failed: -53(%s)' # the same code on macOS
+      - 'request[%s] failed: -4079(%s)' # and on Windows
+      - CONTROLLER_UNAVAILABLE(certificate verify failed) # ziti-sdk-c/library/ziti_ctrl.c, from 1.20.1
+      - 'failed to get controller version: %s/certificate verify failed' # ziti-sdk-c/library/ziti.c, from 1.20.1
     capture:
       controller: controller
       path: path
@@ -43,6 +48,9 @@ signatures:
         for: tls-fails
     see-also: >-
       At the same time, the controller logs a TLS handshake error, such as `remote error` with `unknown certificate`.
+    samples:
+      match: ['(7)[       10.095]    WARN ziti-sdk:ziti_ctrl.c:186 ctrl_resp_cb() ctrl[https://c.test:1280] request[/version] failed: -103(wrong version number)']
+      no-match: ['(7)[       10.095]    WARN ziti-sdk:ziti_ctrl.c:186 ctrl_resp_cb() ctrl[https://c.test:1280] request[/version] failed: -111(connection refused)']
 
   - id: client-controller-unreachable
     title: Client cannot reach the controller
@@ -419,7 +427,9 @@ signatures:
     meaning: >-
       After a failed request, the client tries another known controller, if it has one. A new address that the
       controller supplies also replaces the old one in the identity file.
-    see-also: ziti-edge-tunnel before 1.2.9 may not save the new address; see `defect-ziti-tunnel-sdk-c-1073`.
+    see-also: >-
+      ziti-edge-tunnel before 1.2.9 may not save the new address; see `defect-ziti-tunnel-sdk-c-1073`. Before 1.23.2,
+      it can hang at full CPU after `controller supplied new address` (openziti/ziti-sdk-c#1254).
 
   - id: client-controller-capability-unknown
     title: Controller reported a capability that the client does not know

@@ -358,8 +358,9 @@ signatures:
     operation: dial a service
     texts:
       - failed to connect, reason=invalid session # ziti-sdk-c/library/connect.c
-      - session for service[%s] became invalid # ziti-sdk-c/library/connect.c
+      - session for service[%s] became invalid # ziti-sdk-c/library/connect.c, until 1.19.1
       - failed to connect after %s retries # ziti-sdk-c/library/connect.c
+      - 'conn[%s](%s) session became invalid' # ziti-sdk-c/library/connect.c, from 1.19.2
     capture: [ctx, connId, marker, service]
     harmless-note: One occurrence is expected after a policy change.
     retried: {subject: [service]}
@@ -403,9 +404,10 @@ signatures:
     program: sdk-c
     operation: dial a service
     texts:
-      - {text: 'connect timeout: no suitable edge router for service[%s]', quote: no-suitable-router, values: [service]} # ziti-sdk-c/library/connect.c, from 0.35.3
+      - {text: 'connect timeout: no suitable edge router for service[%s]', quote: no-suitable-router, values: [service]} # ziti-sdk-c/library/connect.c, from 0.35.3, until 1.19.1
       - {text: 'connect timeout: no suitable edge router', quote: no-suitable-router} # ziti-sdk-c/library/connect.c, until 0.35.2
       - channel did not connect in time # ziti-sdk-c/library/connect.c
+      - {text: 'conn[%s](%s) connect timeout: no suitable edge router for service', quote: no-suitable-router, values: [_, service]} # ziti-sdk-c/library/connect.c, from 1.19.2
     capture: [ctx, connId, service]
     harmless-note: This is expected for a few seconds after startup or sleep.
     harmless:
@@ -506,8 +508,9 @@ signatures:
     program: sdk-c
     operation: dial a service
     texts:
-      - failed to establish connection to service[%s] in %ss on ch[%s] # ziti-sdk-c/library/connect.c, from 0.36.1
+      - failed to establish connection to service[%s] in %ss on ch[%s] # ziti-sdk-c/library/connect.c, from 0.36.1, until 1.19.1
       - failed to establish connection in %sms on ch[%s] # ziti-sdk-c/library/connect.c, from 0.26.15, until 0.35.2
+      - 'conn[%s](%s) failed to establish connection in %ss on ch[%s]' # ziti-sdk-c/library/connect.c, from 1.19.2
     capture: [ctx, connId, marker, service, channel]
     retried: {subject: [service]}
     meaning: >-
@@ -538,7 +541,7 @@ signatures:
         run-on: the controller's host
     see-also: >-
       `ch[N] (ROUTER) new channel` maps the channel number to a router. The router's `connId` is the N in
-      `conn[Z.N/…]`. ziti-edge-tunnel 1.18 ignores the intercept config's `dialOptions.connectTimeoutSeconds`.
+      `conn[Z.N/…]`. ziti-edge-tunnel ignores the intercept config's `dialOptions.connectTimeoutSeconds`.
 
   - id: client-dial-not-logged-in
     title: 'Dial failed: client is not authenticated'
@@ -547,7 +550,8 @@ signatures:
     program: sdk-c
     operation: dial a service
     texts:
-      - ziti context is not authenticated, cannot connect to service[%s] # ziti-sdk-c/library/connect.c, from 0.23.0
+      - ziti context is not authenticated, cannot connect to service[%s] # ziti-sdk-c/library/connect.c, from 0.23.0, until 1.19.1
+      - 'conn[%s](%s) ziti context is not authenticated, cannot connect' # ziti-sdk-c/library/connect.c, from 1.19.2
     capture: [ctx, connId, service]
     harmless-note: This is expected during startup, after sleep or while re-authenticating.
     retried: {success: [client-reached-controller]}
@@ -576,7 +580,8 @@ signatures:
     operation: dial a service
     texts:
       - not authorized to Dial # ziti-sdk-c/library/connect.c, from 0.30.5
-      - {text: 'service[%s] is not available for ztx[%s]', values: [service, identity]} # ziti-sdk-c/library/connect.c, from 0.33.0
+      - {text: 'service[%s] is not available for ztx[%s]', values: [service, identity]} # ziti-sdk-c/library/connect.c, from 0.33.0, until 1.19.1
+      - {text: 'conn[%s](%s) service is not available for ztx[%s]', values: [_, service, identity]} # ziti-sdk-c/library/connect.c, from 1.19.2
     capture: [ctx, connId, service, identity]
     meaning: The identity has only Bind permission for the service, or cannot see it at all.
     resolved-meaning: The identity had only Bind permission for the service, or could not see it at all.
@@ -604,9 +609,11 @@ signatures:
     program: sdk-c
     operation: dial a service
     texts:
-      - {text: 'failed to get ''%s'' session for service[%s]: %s(%s)', quote: session-refused, values: [_, service]} # ziti-sdk-c/library/connect.c, from 0.30.1
-      - {text: failed to get session for service, generic: true} # ziti-sdk-c/library/connect.c, older releases
-      - {text: 'failed to load service[%s]: %s/%s', values: [service]} # ziti-sdk-c/library/connect.c, from 0.33.0
+      - {text: 'failed to get ''%s'' session for service[%s]: %s(%s)', quote: session-refused, values: [_, service]} # ziti-sdk-c/library/connect.c, from 0.30.1, until 1.19.1
+      - {text: failed to get session for service, generic: true} # ziti-sdk-c/library/connect.c, until 1.19.1
+      - {text: 'failed to load service[%s]: %s/%s', values: [service]} # ziti-sdk-c/library/connect.c, from 0.33.0, until 1.19.1
+      - {text: 'conn[%s](%s) failed to get ''%s'' session : %s(%s)', quote: session-refused, values: [_, service]} # ziti-sdk-c/library/connect.c, from 1.19.2
+      - {text: 'conn[%s](%s) failed to load service: %s/%s', values: [_, service]} # ziti-sdk-c/library/connect.c, from 1.19.2
     capture: [ctx, connId, service, code]
     harmless-note: A single UNAUTHORIZED is expected during re-authentication.
     harmless:
@@ -679,7 +686,8 @@ signatures:
     program: sdk-c
     operation: dial a service
     texts:
-      - {text: 'no edge routers available for service[%s] session[%s]', values: [service]} # ziti-sdk-c/library/connect.c
+      - {text: 'no edge routers available for service[%s] session[%s]', values: [service]} # ziti-sdk-c/library/connect.c, until 1.19.1
+      - {text: 'conn[%s](%s) no edge routers available for session[%s]', values: [_, service]} # ziti-sdk-c/library/connect.c, from 1.19.2
     capture: [ctx, connId, service, sessionId]
     meaning: The controller authorized the dial but returned no edge routers to carry it.
     causes:

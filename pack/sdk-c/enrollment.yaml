@@ -293,6 +293,8 @@ signatures:
       - {text: 'removing failed identity file: %s', quote: identity-file-removed} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
       - 'failed to load enrolled certificate' # ziti-sdk-c/library/external_auth.c
       - 'cannot enroll: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
+      - 'failed to set enrolled certificate: %s' # ziti-sdk-c/library/external_auth.c, from 1.22.1
+      - failed to load controller CA bundle # ziti-sdk-c/library/ziti_enroll.c, from 1.20.0
     meaning: The client did not obtain a usable identity.
     causes:
       - cause: The controller rejected the request or the identity provider's token, or did not respond.

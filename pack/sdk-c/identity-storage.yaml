@@ -255,6 +255,7 @@ signatures:
     operation: dial a service
     texts:
       - posture state was nil, no posture data has been sent # router/posture/errors.go
+    unless: [{text: router does not have dial access}]
     capture: [identityId, serviceId]
     harmless-note: This is expected for a few seconds after the client connects to the router.
     retried: {}
@@ -266,13 +267,13 @@ signatures:
         check: run `ziti-edge-tunnel version`.
       - cause: >-
           The policy requires MFA, and the router restarted after the client sent its posture data
-          (openziti/ziti#4375).
+          (openziti/ziti#4375, fixed in 2.0.9).
     steps:
       - repair: Restart the client so that it resends its posture data.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops all connections through the tunneler.
-      - repair: If the error persists, upgrade the client and then the router.
+      - repair: If the error persists, upgrade the client and then the router to their latest releases.
       - check: If the error remains, check whether your security policy allows access without this posture check.
       - repair: >-
           If it does, remove the posture check from the service policy, and restore it once the client sends its
@@ -339,7 +340,7 @@ signatures:
       posture check, so a service that needs one stays blocked.
     causes:
       - cause: Authentication had already completed or timed out when the code was entered.
-      - cause: This client version cannot forward a code requested by a posture check (openziti/ziti-sdk-c#1087).
+      - cause: Before C SDK 1.21.0, a client cannot forward a code requested by a posture check (openziti/ziti-sdk-c#1087).
     steps:
       - repair: Turn the identity off and on, and enter a code when prompted.
         command: |-

@@ -181,8 +181,8 @@ signatures:
       - extended certificate did not match key # ziti-sdk-c/library/ziti.c, from 1.5.0
       - failed to parse new certificate # ziti-sdk-c/library/ziti.c, from 1.5.0
       - identity certificate needs to be renewed but application is not handling ZitiConfigEvent # ziti-sdk-c/library/ziti.c, from 1.5.0
-      - 'error response returned when attempting to extend authenticator: %s %s: %s, calling cb' # ziti-sdk-c/library/authenticators.c
-      - 'error response returned when attempting to verify extended authenticator: %s %s: %s' # ziti-sdk-c/library/authenticators.c
+      - 'error response returned when attempting to extend authenticator: %s %s: %s, calling cb' # ziti-sdk-c/library/authenticators.c, until 1.20.1
+      - 'error response returned when attempting to verify extended authenticator: %s %s: %s' # ziti-sdk-c/library/authenticators.c, until 1.20.1
     capture: [ctx]
     harmless-note: One failure is harmless if `{quote:client-renewed}` appears after a later authentication.
     retried: {limit: 24h, once: true}
@@ -234,6 +234,7 @@ signatures:
       - failed to parse updated CA bundle # ziti-sdk-c/library/ziti.c
       - failed to format new CA bundle # ziti-sdk-c/library/ziti.c
       - failed to create TLS context with updated CA bundle # ziti-sdk-c/library/ziti.c
+      - failed to apply updated CA bundle # ziti-sdk-c/library/ziti.c, from 1.20.0
     capture: [ctx]
     retried: {limit: 24h, once: true}
     meaning: >-
@@ -331,6 +332,8 @@ signatures:
       - failed to parse supplied session cert # ziti-sdk-c/library/ziti.c
       - failed to generate CSR for session cert # ziti-sdk-c/library/ziti.c
       - not requesting session cert, auth_state is %s # ziti-sdk-c/library/session_certs.c
+      - 'the request for a session certificate failed: %s %s [%s]' # ziti-sdk-c/library/legacy_auth.c, from 1.25.0
+      - failed to generate the key or the CSR for the session certificate # ziti-sdk-c/library/legacy_auth.c, from 1.25.0
     capture: [ctx]
     retried: {limit: 10m, once: true}
     meaning: >-
@@ -440,7 +443,7 @@ signatures:
       - failed to load public key from keychain # tlsuv/src/openssl/keys.c
       - 'failed to set EC pubkey for key id[%s] label[%s]: %s/%s' # tlsuv/src/openssl/keys.c
       - 'failed to sign data: %s' # tlsuv/src/apple/keychain.c
-      - failed to sign digest %s/%s # tlsuv/src/openssl/keys.c
+      - failed to sign digest %s/%s # tlsuv/src/openssl/keys.c, until tlsuv 0.42.4
       - failed to load private key[%s] # ziti-sdk-c/library/ziti_enroll.c, older releases
       - 'failed to load key[%s]: %s' # tlsuv/src/apple/keychain.c
       - 'failed to find key[%s] in any provider' # tlsuv/src/win32crypto/keys.c

@@ -79,6 +79,7 @@ signatures:
       - 'failed to generate PEM for private key: %s/%s' # tlsuv/src/openssl/keys.c
       - 'unable to parse ''%s'' as ziti_config' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
       - 'ztx[%s] MFA unknown status : %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
+      - malformed multipart message[%s bytes] # ziti-sdk-c/library/connect.c
     meaning: >-
       This is a diagnostic message, often from a connection that closed mid-operation. A failure that affects users is
       normally logged separately.
@@ -173,6 +174,8 @@ signatures:
       - multiple enrollToCert providers available, using '%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
       - updated config file with new URL # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, older releases
       - 'no mfa status callback provided, mfa was a success, status was: %s' # ziti-sdk-c/library/auth_queries.c, older releases
+      - 'external JWT iss[%s] matches no known external signer: %s' # ziti-sdk-c/library/external_auth.c
+      - ignoring a request to the login listener that is not %s # ziti-sdk-c/library/ext_oidc.c, from 1.24.0
     meaning: The message is logged as a warning or an error, but nothing failed.
     samples:
       match:
@@ -245,6 +248,9 @@ signatures:
       - 'config or controller/tls has to be set' # ziti-sdk-c/library/ziti.c
       - no leaf cert found # tlsuv/src/openssl/keys.c
       - no leaf cert found in store # tlsuv/src/openssl/keys.c
+      - failed to load identity CA bundle # ziti-sdk-c/library/ziti.c, from 1.20.0
+      - oidc[internal] failed to load CA bundle # ziti-sdk-c/library/oidc.c, from 1.20.0
+      - 'legacy_auth: failed to load CA bundle' # ziti-sdk-c/library/legacy_auth.c, from 1.25.0
     meaning: The identity file, or a certificate or key that it references, could not be loaded.
     causes:
       - cause: An interrupted enrollment left an empty or partial file.

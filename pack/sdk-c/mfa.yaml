@@ -211,6 +211,12 @@ signatures:
       - 'error during remove MFA call: %s' # ziti-sdk-c/library/auth_queries.c
       - 'error during get recovery codes MFA call: %s' # ziti-sdk-c/library/auth_queries.c
       - 'error during create recovery codes MFA call: %s' # ziti-sdk-c/library/auth_queries.c
+      - 'failed to get a TOTP token: %s/%s' # ziti-sdk-c/library/auth_queries.c, from 1.21.0
+      - the controller did not issue a TOTP token # ziti-sdk-c/library/auth_queries.c, from 1.21.0
+      - 'the TOTP token of the controller is unusable: %s/%s' # ziti-sdk-c/library/auth_queries.c, from 1.21.0
+      - 'cannot ask for a TOTP token: the context is not fully authenticated' # ziti-sdk-c/library/auth_queries.c, from 1.21.0
+      - TOTP token is not a JWT # ziti-sdk-c/library/posture.c, from 1.21.0
+      - TOTP token is not scoped to an api session # ziti-sdk-c/library/posture.c, from 1.21.0
     capture: [ctx, code]
     retried: {limit: 10m}
     meaning: A TOTP code could not be verified, so the authentication or MFA change that needed it failed.

@@ -534,7 +534,7 @@ signatures:
       - {text: failed to send inspect response, file: sdk-golang/ziti/edge/network/conn_base.go, level: error} # from 0.20.139
       - failed to create inspect response # sdk-golang/ziti/edge/network/conn_base.go, from 1.1.0
       - unexpected message in read # sdk-golang/ziti/edge/network/conn_legacy.go, from 2.0.0-pre1
-      - error pushing edge message to sequencer # sdk-golang/ziti/edge/network/conn_legacy.go
+      - error pushing edge message to sequencer # sdk-golang/ziti/edge/network/conn_legacy.go, until 2.0.0-pre4
       - failed to send trace route response # sdk-golang/ziti/edge/network/conn_legacy.go
       - Failed to send reply to dial request # sdk-golang/ziti/edge/network/conn_legacy.go
       - failed to receive start after dial. got %s # sdk-golang/ziti/edge/network/conn_legacy.go
@@ -571,6 +571,8 @@ signatures:
       - write failed (%s), closing xgress # sdk-golang/xgress/xgress.go
       - failed to unmarshal xgress acknowledgement # router/xgress_edge/listener.go
       - 'unexpected error while retransmitting payload from [%s]' # sdk-golang/xgress
+      - failed to close refused connection # sdk-golang/ziti/edge/network/hosting_conn.go
+      - failed to send end of circuit # sdk-golang/ziti/edge/network/xg_adapter.go
     meaning: >-
       A message was lost while its connection was closing, or an internal check failed. Investigate only if
       connections drop at the same time.

@@ -39,7 +39,7 @@ reasons:
     meaning: >-
       The peer understood the hello message but declined the connection. `busy` is temporary, `not-permitted` persists
       until the client changes, and `new underlay` means that the channel to be joined was closed or replaced.
-    see-also: '`hello rejected` was added in 2.1. As of 2.1.0-pre2, nothing sends `busy` or `not-permitted`.'
+    see-also: '`hello rejected` was added in 2.1. So far, nothing sends `busy` or `not-permitted`.'
     causes:
       - cause: The channel closed before the new underlay could join it; the dialer reconnects automatically.
         confirmed-by: [channel is closed, incorrect group secret]

@@ -30,13 +30,14 @@ signatures:
       - {text: successfully connected to controller, level: info, quote: router-connected} # router/env/ctrls.go
       - {text: 'received server hello, replying', level: info, quote: server-hello} # router/state/hello.go
       - {text: resending link states after reconnect, level: info} # router/link/link_registry.go
-      - controller registered # router/env/ctrls.go, from 2.1.0-pre2
-      - startup connection check passed # router/router.go, from 2.1.0-pre2
+      - controller registered # router/env/ctrls.go, from 2.0.4
+      - startup connection check passed # router/router.go, from 2.0.4
       - control channel reconnected, re-establishing hosted services # router/xgress_edge/factory.go
     capture:
       ctrlId: ctrlId
       endpoint: endpoint
       address: address
+      remote-address: {field: address, regex: '^\w+:((?:[^l1\[]|l[^o]|lo[^c]|1[^2]|12[^7]).*)'} # not a loopback address
       connection-type: {text: control-channel}
       state: {text: up}
       remote: ctrlId

@@ -54,7 +54,7 @@ diagnoses:
         expect: a rule for only one of the services.
         run-on: '{node}'
       - case: you can upgrade now
-        repair: Upgrade to at least OpenZiti 1.6.18, 2.0.1 or 2.1.0, whichever is in or follows your release series.
+        repair: Upgrade to the latest patch release of OpenZiti 1.6 or 2.0.
         warning: restarting drops all connections through this process.
       - case: otherwise
         repair: Give each service a unique hostname until you can.
@@ -63,7 +63,7 @@ diagnoses:
         command: sudo iptables -t mangle -S NF-INTERCEPT
         expect: a rule for each service.
         run-on: '{node}'
-      - prevent: Upgrade to at least OpenZiti 1.6.18, 2.0.1 or 2.1.0, whichever is in or follows your release series.
+      - prevent: Upgrade to the latest patch release of OpenZiti 1.6 or 2.0.
         warning: restarting drops all connections through this process.
         for: resolved
     confirm:

@@ -145,6 +145,10 @@ func (e *Event) Field(name string) (string, bool) {
 		}
 	}
 
+	if name == "_context" { // the channel library renamed it in 5.0.40, which OpenZiti 2.1 uses
+		return e.Field("context")
+	}
+
 	head, rest, dotted := strings.Cut(name, ".")
 	if !dotted {
 		return "", false

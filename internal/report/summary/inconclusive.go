@@ -153,7 +153,7 @@ func parsingProblem(r *diagnosis.Result, lines, records int) (head, why string) 
 	case (reason == diagnosis.NoRecords || reason == diagnosis.PoorlyParsed) && isScriptOutput(r):
 		return "Not enough data: the input is mostly the output of a script", describeHarmlessMessages(r)
 	case reason == diagnosis.NoRecords && slices.ContainsFunc(r.Sources, isGoroutineDump):
-		return "The goroutine dump shows no known bug and no pile-up", "Add the log of the same process."
+		return "The goroutine dump shows no known bug, deadlock or pile-up", "Add the log of the same process."
 	case reason == diagnosis.NoRecords && r.IsMostlyPlainJSON():
 		return "No log records recognized in " + textutil.Count(lines, "line", "lines"), unknownKeys
 	case reason == diagnosis.NoRecords:

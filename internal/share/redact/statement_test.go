@@ -64,6 +64,9 @@ func TestStatements_CoverAllRuleTexts(t *testing.T) {
 					continue
 				}
 				s = strings.TrimSpace(gap.ReplaceAllString(s, "7"))
+				if _, ok := r.appendMessage(nil, s, 0); !ok {
+					_, s = r.appendSDKPrefix(nil, s, 0)
+				}
 				// too generic to tell from other programs' messages
 				if _, ok := r.appendMessage(nil, s, 0); !ok && s != "7 error (7)" {
 					t.Errorf("%s:%d: no statement in pack/redaction/statements.txt covers %q", name, text.Line, s)

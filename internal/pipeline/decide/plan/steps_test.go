@@ -134,7 +134,7 @@ func TestSteps_Versions(t *testing.T) {
 		{"a recipe omits a settled version", fitted("failed 0 version=v2.0.0"), "[new]"},
 		{"an unknown version", fitted("failed 0"), "[old<2.0.0 new>=2.0.0]"},
 		{"a router's version does not count in a recipe", fitted("failed@r1 0 version=v1.6.0"), "[old new>=2.0.0]"},
-		{"each node has its versions", len(possibleVersions(linked("failed 0; failed@c2 0"))), 2},
+		{"each node has its versions", len(possibleVersions(linked("failed 0; failed@c2 0").Scope, []string{"c1", "c2"})), 2},
 	})
 }
 

@@ -1,0 +1,58 @@
+package e2e
+
+import (
+	"strings"
+	"testing"
+
+	"zlog/e2e/zlogtest"
+)
+
+func TestLatestReleases_AnswerFollowsWordingAndVersion(t *testing.T) {
+	t.Parallel()
+	for dir, c := range map[string]struct{ want, not string }{
+		"clock-ahead":              {"node-clock-suspect", ""},
+		"intercept-only":           {"gateway is intercept-only.*set_intercept_only off", ""},
+		"listener-in-endpoint":     {"private key", `0\.0\.0\.0`},
+		"member-halts":             {"raft-entry-undecodable.*versions", "reset"},
+		"only-member-moves":        {"advertiseAddress.*restart the controller", "[Rr]ebuild"},
+		"router-fails-posture":     {"billing fail.*policy of its own", "ziti-edge-tunnel"},
+		"router-stopped-redialing": {`router-stopped-redialing.*2\.0\.7.*restart ziti-router`, "unconfirmed"},
+		"service-in-prefix":        {"[Dd]ials to (service )?billing.*policy-advisor .* billing", ""},
+	} {
+		_, answer := answerOf(t, "", "testdata/latest/"+dir)
+		zlogtest.CheckText(t, answer, c.want, c.not)
+	}
+}
+
+// A router's version says nothing about what its controller can do.
+func TestLatestReleases_UnknownControllerIsRestartedBeforeItIsRebuilt(t *testing.T) {
+	t.Parallel()
+	_, answer := answerOf(t, "", "testdata/latest/only-member-moves/edge1.log")
+	zlogtest.CheckText(t, answer, `2\.0\.9 or later: on ctrl1, restart.*older than 2\.0\.9: rebuild`, "")
+}
+
+func TestLatestReleases_RouterThatShutsDownHasNotGivenUp(t *testing.T) {
+	t.Parallel()
+	const log = `{"level":"info","msg":"starting ziti router","routerId":"r1","time":"2026-12-08T09:00:00.000Z","version":"v2.0.6"}
+{"level":"info","msg":"STOP","time":"2026-12-08T10:00:00.000Z"}
+{"ctrlId":"c1","level":"info","msg":"controller is no longer known, not reconnecting","time":"2026-12-08T10:00:00.003Z"}
+{"level":"info","msg":"waiting","time":"2026-12-08T10:05:00.000Z"}
+`
+	for line, hasGivenUp := range map[string]bool{"shutting down ziti router": false, "waiting": true} {
+		_, answer := answerOf(t, strings.Replace(log, "STOP", line, 1), "-")
+		if strings.Contains(answer, "router-stopped-redialing") != hasGivenUp {
+			t.Errorf("after %q: %s", line, answer)
+		}
+	}
+}
+
+func TestLatestReleases_ChannelContextHasEitherName(t *testing.T) {
+	t.Parallel()
+	const line = `{"KEY":"ch{ctrl/c1}->u{classic}->i{c1/Ab3x}","error":"x509: certificate signed by unknown authority",` +
+		`"level":"error","msg":"dial of new underlay failed","time":"2026-12-08T10:00:00.000Z"}`
+	_, before := answerOf(t, "", "explain", strings.Replace(line, "KEY", "_context", 1))
+	_, after := answerOf(t, "", "explain", strings.Replace(line, "KEY", "context", 1))
+	if before != after {
+		t.Errorf("with _context: %s\nwith context: %s", before, after)
+	}
+}
