@@ -12,7 +12,7 @@ import (
 func TestMatchTruncated_NeverChoosesAnotherRule(t *testing.T) {
 	set := loadPack(t)
 	m, matched := set.Matcher(), 0
-	for _, sig := range testscope.Sample(t, set.Signatures, 100) {
+	for _, sig := range testscope.Sample(t, set.Signatures, 150) {
 		if sig.Bug != nil { // the general rule for its message answers instead
 			continue
 		}
