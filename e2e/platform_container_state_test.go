@@ -102,7 +102,7 @@ func TestContainerState_DescribedKills(t *testing.T) {
 		"up for longer":   {pod, "09:35", "10:00", log, "^● .*the next kill.*helm", "No repair|Nothing is left"},
 		"hours apart":     {pod, "01:00", "12:00", log, "^✘.*restart count is 40.*helm", ""},
 		"an expired loop": {pod, "11:58", "12:00", "", "^● ", "assumed"},
-		"another pod":     {"postgres-0", "11:58", "12:00", log, "postgres-0", "critical · ctrl"},
+		"another pod":     {"postgres-0", "11:58", "12:00", log, "^✔", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			files := map[string]string{"status.log": fmt.Sprintf(killedPod, c.pod, c.started, c.killed)}

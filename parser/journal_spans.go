@@ -1,7 +1,6 @@
 package parser
 
 import (
-	"bytes"
 	"cmp"
 	"slices"
 
@@ -63,13 +62,10 @@ func (a *recordAssembler) noteJournalLine(w *unwrappedLine, k wrapperKind) {
 		span.first = w.at
 	}
 	span.last, span.lastLine = w.at, a.source.Lines
-	span.hasSystemd = span.hasSystemd || isSystemd(w.ident)
-}
-
-// isSystemd reports whether a tag is that of systemd as process 1, and not as the manager of a user's session.
-func isSystemd(ident []byte) bool {
-	rest, ok := bytes.CutPrefix(ident, []byte("systemd"))
-	return ok && slices.Contains([]string{"", "[1]", "[1", " 1"}, string(rest)) // as each wrapper spells it
+	if !span.hasSystemd {
+		tag, pid := splitIdent(w.ident, k)
+		span.hasSystemd = string(tag) == "systemd" && (len(pid) == 0 || string(pid) == "1") // not a user's manager
+	}
 }
 
 // summarizeJournals returns the journals in the source, in order of their files and hosts.

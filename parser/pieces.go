@@ -31,7 +31,7 @@ type piece struct {
 	lastLoose   timestamp           // of the last of them that has its own
 	program     programInfo
 	process     string // the first executable that was recognized
-	isOnlyNamed bool   // see diagnosis.Stream.OnlyNamed; a record overrides it
+	workload    diagnosis.Workload
 	mixed       bool
 	units       []string // see diagnosis.Stream.Units
 	envelope    diagnosis.Envelope
@@ -125,9 +125,10 @@ func (p *piece) count(line int, at timestamp, wrapper wrapperKind) {
 	p.wrapper = wrapper
 }
 
-// noteUnit records the systemd unit of a record, which may be unknown.
+// noteUnit adds to diagnosis.Stream.Units.
 func (p *piece) noteUnit(unit string) {
-	if unit != "" && len(p.units) < 2 && !slices.Contains(p.units, unit) {
+	const maxNames = 8
+	if len(p.units) < maxNames && !slices.Contains(p.units, unit) {
 		p.units = append(p.units, strings.Clone(unit))
 	}
 }
@@ -208,7 +209,7 @@ func (ps *pieceSet) summarize(isZoneGiven bool) []diagnosis.Stream {
 	var all []diagnosis.Stream
 	for _, p := range ps.all {
 		dump := p.dump.summary()
-		if p.records == 0 && p.key.host == "" && p.key.file == "" && strings.TrimSpace(dump.Rest) == "" {
+		if p.records == 0 && p.key == (pieceKey{}) && strings.TrimSpace(dump.Rest) == "" {
 			continue
 		}
 
@@ -222,7 +223,7 @@ func (ps *pieceSet) summarize(isZoneGiven bool) []diagnosis.Stream {
 			Records:     p.records,
 			Cut:         p.cut,
 			Mixed:       p.mixed,
-			OnlyNamed:   p.isOnlyNamed && p.records == 0,
+			Workload:    p.workload,
 			First:       p.times.first.time(),
 			Last:        p.times.last.time(),
 			Zoned:       p.times.last.clock == event.ClockZoned,
@@ -263,13 +264,16 @@ func (ps *pieceSet) restore(streams []diagnosis.Stream) {
 			cut:         saved.Cut,
 			process:     saved.Process,
 			mixed:       saved.Mixed,
-			isOnlyNamed: saved.OnlyNamed,
+			workload:    saved.Workload,
+			units:       saved.Units,
 			records:     saved.Records,
 			yearAssumed: saved.YearAssumed,
 			wrapper:     wrapperNamed(saved.Wrapper),
 			fingerprint: resumeFingerprint(saved.Fingerprint),
 		}
-		if first := ps.current[p.key]; first != nil && saved.Host != "" && first.process != saved.Process {
+		if saved.Workload.Name != "" {
+			p.key.process = workloadKey(saved.Workload)
+		} else if first := ps.current[p.key]; first != nil && saved.Host != "" && first.process != saved.Process {
 			p.key.process = saved.Process
 		}
 

@@ -46,8 +46,8 @@ func (a *recordAssembler) recordPodState(p []byte, info *lineInfo) {
 	case strings.HasPrefix(text, "Image: "):
 		name, _, _ := strings.Cut(path.Base(strings.TrimPrefix(text, "Image: ")), ":") // a tag may name a base image
 		isForeign := listings().isForeignImage(name) && !listings().Likely.MatchString(text)
-		pod.HasForeignImage = pod.HasForeignImage || isForeign
-		pod.HasOtherImage = pod.HasOtherImage || !isForeign
+		pod.IsForeign, pod.HasImage = isForeign && (pod.IsForeign || !pod.HasImage), true
+		pod.IsOpenZiti = pod.IsOpenZiti || listings().suggestsOpenZiti(text)
 		a.description.add(pod, text, info.line)
 	case failedPhase().MatchString(text):
 		pod.HasFailed = true

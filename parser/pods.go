@@ -63,6 +63,8 @@ func (a *recordAssembler) recordPod(line int, own podRef) {
 		pods[last].Last = line
 	case len(pods) < maxUnstructuredLines:
 		lines := diagnosis.PodLines{First: line, Last: line, Namespace: own.namespace, Pod: own.name}
+		isOwn, isUncertain := listings().judgePod(own.name, own.namespace)
+		lines.IsOpenZiti, lines.IsForeign = isOwn && !isUncertain, listings().Foreign.MatchString(own.name)
 		a.source.Pods = append(pods, lines)
 	}
 }

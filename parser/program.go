@@ -22,6 +22,7 @@ type program struct {
 	Process string
 	Places  []string
 	Names   []string
+	Unit    *regexp.Regexp // may be nil
 
 	Version string // regular expression that captures the version from a message
 	version *regexp.Regexp

@@ -22,13 +22,12 @@ const (
 
 // stream is the parsing state for one host, container or pod within a source.
 type stream struct {
-	*piece                                     // the piece that is being read
-	name      string                           // the host, container or pod
-	lastUsed  int                              // number of the stream's most recent line
-	processes map[string]*hostProcess          // by name and process ID
-	killed    struct{ pid, executable string } // the last process that the kernel killed
-	starts    map[int]timestamp                // by process ID; see refine
-	machine   *journalHost                     // nil until a wrapper's time lacks a zone
+	*piece                            // the piece that is being read
+	name      string                  // the host, container or pod
+	lastUsed  int                     // number of the stream's most recent line
+	processes map[string]*hostProcess // by process ID
+	starts    map[int]timestamp       // by process ID; see refine
+	machine   *journalHost            // nil until a wrapper's time lacks a zone
 
 	held          bool // a record is waiting for continuation lines
 	emitted       bool // the held record was already emitted; further lines are only counted

@@ -31,7 +31,8 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 	}
 
 	st.wrapper = cmp.Or(st.wrapper, a.wrapper)
-	relevant := a.mentionsKnownProgram(p)
+	isOtherUnit := info.workload != nil && st.workload.IsOtherUnit()
+	relevant := !isOtherUnit && (info.workload != nil || a.mentionsKnownProgram(p))
 
 	program := ""
 	if info.clusterEvent {
@@ -45,6 +46,8 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 		a.source.Events++
 		a.session.successes++
 		a.countFormat(FormatSession)
+	case isOtherUnit && len(ident) > 0:
+		a.source.Ignored++
 	case relevant && wrapperTime.clock != event.ClockNone, a.session.owns(info.line), info.described:
 		a.source.Continuation++ // from systemd, a command or Kubernetes
 	default:
@@ -57,7 +60,7 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 	if !a.emitUnstructured {
 		return
 	}
-	if !relevant && !a.acceptsUnattributedLine(st, ident) && !a.isWantedText(p, info) {
+	if !relevant && !isOtherUnit && !a.acceptsUnattributedLine(st, ident) && !a.isWantedText(p, info) {
 		a.addUnrelated(st, p, ident, wrapperTime, info)
 		return
 	}
@@ -136,6 +139,9 @@ func (a *recordAssembler) emitLoose(
 		Untimed:  isBorrowed(at, timestamp{}, wrapperTime),
 		Program:  program,
 		Checksum: crc32.Checksum(p, castagnoli),
+	}
+	if info.message != "" {
+		a.ev.Msg, a.ev.Marked = info.message, false
 	}
 	if info.eventAge != "" {
 		a.ev.Add("age", info.eventAge)

@@ -4,13 +4,15 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"zlog/internal/data/diagnosis"
 )
 
 // Lines from systemd, Docker or a shell are emitted if they concern an OpenZiti program, and not otherwise.
 func TestUnstructured_EmitsRelevantLines(t *testing.T) {
 	text := "Nov 22 19:32:09 gw-east ziti[701]: " + strings.TrimSpace(oneRecord) + "\n" +
 		"Nov 22 19:32:10 gw-east systemd[1]: ziti-controller.service: Main process exited, code=killed, status=9/KILL\n" +
-		"Nov 22 19:32:10 gw-east systemd[1]: mail.service: Main process exited, code=killed, status=9/KILL\n" +
+		"Nov 22 19:32:10 gw-east systemd[1]: nginx.service: Main process exited, code=killed, status=9/KILL\n" +
 		"Nov 22 19:32:11 gw-east systemd-journald[3]: Suppressed 17 messages from ziti-controller.service\n" +
 		"container gw-east exited with code 137\n" +
 		"Nov 22 19:32:12 gw-east ziti[702]: cp: cannot stat '/etc/x'\n" +
@@ -18,7 +20,7 @@ func TestUnstructured_EmitsRelevantLines(t *testing.T) {
 	events, src := readText(t, text, Options{IncludeUnstructured: true})
 	var said []string
 	for _, e := range events {
-		said = append(said, fmt.Sprint(e.Stream, " ", e.Msg[:strings.IndexByte(e.Msg+" ", ' ')], " ", e.Loose))
+		said = append(said, fmt.Sprint(diagnosis.StreamHost(e.Stream), " ", e.Msg[:strings.IndexByte(e.Msg+" ", ' ')], " ", e.Loose))
 	}
 	want := "gw-east m false, gw-east ziti-controller.service: true, gw-east Suppressed true,  container true, gw-east cp: true, gw-east m false"
 	if got := strings.Join(said, ", "); got != want {

@@ -5,6 +5,7 @@ import (
 	_ "embed"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -27,6 +28,12 @@ type writerSigns struct {
 	OtherLocations []string `yaml:"other-locations"`
 	SharedFrames   []string `yaml:"shared-frames"`
 	SystemFiles    []string `yaml:"system-files"`
+
+	UnitVerbs           []string `yaml:"unit-verbs"`
+	UnitSkips           []string `yaml:"unit-skips"`
+	UnitResults         []string `yaml:"unit-results"`
+	UnitFailures        []string `yaml:"unit-failures"`
+	Launchers, Commands *regexp.Regexp
 }
 
 var loadWriterSigns = sync.OnceValue(func() (signs *writerSigns) {

@@ -61,7 +61,7 @@ type writerSet struct {
 	isLive       bool          // the source cannot be read again
 	all          map[writerKey]*writer
 	file         *writer
-	units        []string // the systemd units that the writers of OpenZiti may run as, whatever they are named
+	hasZitiTag   bool // a writer of OpenZiti has a syslog tag or a unit
 
 	readSign func(*event.Event) event.Sign // from WriterFilter.NewSignReader; nil until it is needed
 	parsed   event.Event                   // see parseLine
@@ -76,7 +76,7 @@ func newWriterSet(source string, writerFilter *WriterFilter) writerSet {
 	dir, stem := logStem(source)
 	ws.file = ws.open(writerKey{fileWriter, dir, stem}, "")
 	if isZitiName(path.Base(source)) {
-		ws.claim(ws.file, "")
+		ws.claim(ws.file)
 	}
 	return ws
 }
@@ -106,23 +106,15 @@ func (ws *writerSet) open(key writerKey, unit string) *writer {
 
 	isInZitiPod := key.kind == containerWriter && !w.isCommon && isZitiName(key.place)
 	if w.owner == ownedByZiti || isZitiName(key.name) || isZitiName(unit) || isInZitiPod || ws.writerFilter.expects(w) {
-		ws.claim(w, unit)
+		ws.claim(w)
 	}
 	return w
 }
 
-// claim notes that w is OpenZiti's. unit may be empty.
-func (ws *writerSet) claim(w *writer, unit string) {
-	const maxUnits = 16
+// claim notes that w is OpenZiti's.
+func (ws *writerSet) claim(w *writer) {
 	w.owner = ownedByZiti
-	if w.kind != taggedWriter && w.kind != unitWriter || len(ws.units) == maxUnits {
-		return
-	}
-
-	if unit == "" {
-		unit = w.name + ".service"
-	}
-	ws.units = append(ws.units, strings.Clone(unit))
+	ws.hasZitiTag = ws.hasZitiTag || w.kind == taggedWriter || w.kind == unitWriter
 }
 
 // ofWrapped returns the writer of a line that had a wrapper of kind k.
@@ -175,7 +167,7 @@ func (ws *writerSet) continuesLast(p []byte, line int) bool {
 // relayedBy returns the writer of the OpenZiti records that a supervisor passes on under its own tag, as dockerd does.
 func (ws *writerSet) relayedBy(supervisor *writer) *writer {
 	w := ws.open(writerKey{containerWriter, supervisor.place, supervisor.name}, "")
-	ws.claim(w, "")
+	ws.claim(w)
 	return w
 }
 
@@ -233,7 +225,7 @@ func (a *recordAssembler) assumesZiti(w *writer, line *unwrappedLine, shape *lin
 		return false
 	case w.kind == containerWriter:
 		return true
-	case a.writers.isLive && len(a.writers.units) > 0 && !w.hasRoleName():
+	case a.writers.isLive && a.writers.hasZitiTag && !w.hasRoleName():
 		return false
 	}
 	return shape.kind > kindBlank || line.partial || w.hasRecords
@@ -250,16 +242,20 @@ func (a *recordAssembler) ignores(w *writer, line *unwrappedLine, shape *lineSha
 		sign = a.signOf(w, line, shape, info)
 	}
 	if sign == event.ProofOfZiti && w.owner == undecided {
-		a.writers.claim(w, line.unit)
+		a.writers.claim(w)
 	}
+	info.workload = a.platformStream(w, line, shape, info)
 	isInWantedRecord := w.record != nil && a.continuesWantedRecord(w, line, shape, info)
 
 	switch {
+	case info.isOtherUnit && !a.isWantedAnyway(line, shape, info):
+		a.ignore(w, line, shape, info)
+		return true
 	case w.owner == ownedByZiti:
 		if w.kind == unitWriter && bytes.Contains(line.payload, []byte("Active: active (running)")) {
 			a.source.UnitRunning = true
 		}
-	case isInWantedRecord, info.described, a.isAboutZiti(w, line.payload, shape):
+	case isInWantedRecord, info.described, info.workload != nil, a.isAboutZiti(w, line.payload, shape):
 		return false
 	case a.assumesZiti(w, line, shape):
 		w.assumed++
@@ -321,7 +317,7 @@ func (a *recordAssembler) isAboutZiti(w *writer, p []byte, shape *lineShape) boo
 	if isZitiName(unsafeString(p)) {
 		return true
 	}
-	return w.isSupervisor && (containsAny(unsafeString(p), a.writers.units) || a.mentionsKnownProgram(p))
+	return w.isSupervisor && a.mentionsKnownProgram(p)
 }
 
 // isWantedAnyway asks WriterFilter.Wants about a line of another program.

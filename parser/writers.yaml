@@ -1,4 +1,4 @@
-# Tells OpenZiti's lines from those of other programs; see writers.go. All text is in lower case.
+# Tells OpenZiti's lines from those of other programs; see writers.go. All text but systemd's is in lower case.
 
 # Syslog tags and containers that are OpenZiti's although they have none of the names in programs.yaml.
 own: [entrypoint.bash, bootstrap.bash, browzer]
@@ -21,6 +21,21 @@ roles: [ctrl, controller, router, edge-router, er, tunneler]
 
 # Programs that run or watch others. Their plain messages count if they name an OpenZiti program.
 supervisors: [systemd, init, kernel, audit, auditd, setroubleshoot, earlyoom, dockerd, containerd, crio, kubelet, k3s]
+
+# systemd's words before a unit, and after one that it skips; see units.go.
+unit-verbs: ['Starting ', 'Started ', 'Stopping ', 'Stopped ', 'Finished ', 'Failed to start ', 'Dependency failed for ',
+             'Assertion failed for ', 'Condition check resulted in ']
+unit-skips: [' was skipped because', ' skipped, ', ' being skipped']
+# Its words after the name of a unit in a line that the next, which may have only a description, continues.
+unit-results: [Failed with result, Deactivated successfully, Succeeded, Scheduled restart job]
+# Its words from which on the lines about a unit of any name are kept, in case the unit turns out to run OpenZiti.
+unit-failures: [process exited, Failed, OOM killer]
+
+# Units, and descriptions of units, that may run any program.
+launchers: '^(?:docker|containerd|podman|libcontainer|cri-?o|kubelet|k3s|rke2|atd|ssh|supervisord?|rc-local|pm2|user|session|cloud|systemd)(?:$|[-@])'
+
+# The control groups of users' commands and of jobs.
+commands: '/session-[^/]*\.scope|/(?:vte|tmux)-spawn|/(?:crond?|atd|sshd?)\.service'
 
 # Common programs, without a final number. Only a location makes their lines count. This list need not be complete:
 # other programs are ignored too, but only beside an OpenZiti log, and at the cost of reading the input twice.

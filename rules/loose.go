@@ -84,7 +84,7 @@ func (m *Matcher) matchUserText(e *event.Event, n int) int {
 
 // standsAlone reports whether the message occurs on its own in text that is not a log record.
 func (p *messagePattern) standsAlone(text string) bool {
-	if p.isErrorOfExit(text) {
+	if p.isErrorOfExit(text) || p.isAboutUnit(text) {
 		return true
 	}
 
@@ -121,6 +121,13 @@ func (p *messagePattern) isErrorOfExit(text string) bool {
 	rest, isLabeled := strings.CutPrefix(text, "[ERROR]: ")
 	message, _, hasReason := strings.Cut(rest, " (")
 	return isLabeled && hasReason && p.program == "zrok" && len(p.parts) == 1 && p.parts[0] == message
+}
+
+// isAboutUnit reports whether the text begins with the message, in which systemd names a unit after a short verb:
+//
+//	Started edge.service - Edge router.
+func (p *messagePattern) isAboutUnit(text string) bool {
+	return len(p.parts) > 1 && strings.HasPrefix(p.parts[1], ".service") && strings.HasPrefix(text, p.parts[0])
 }
 
 // isWordRune reports whether r can be part of a word or a name, such as ziti-router or ZITI_HOME.

@@ -10,6 +10,7 @@ signatures:
     operation: stay running
     texts:
       - status=203/EXEC # systemd 252
+      - Main process exited, code=exited, status=203/EXEC
       - Failed at step EXEC spawning %s # systemd 252
       - Failed to locate executable %s # systemd 252
       - Unable to locate executable %s # systemd 256
@@ -117,6 +118,7 @@ signatures:
     texts:
       - Changing to the requested working directory failed # systemd 252
       - status=200/CHDIR # systemd 252
+      - Main process exited, code=exited, status=200/CHDIR
     meaning: systemd could not change to the directory, so the process did not start.
     causes:
       - cause: The directory was moved or deleted, or its volume is not mounted.
@@ -158,6 +160,7 @@ signatures:
     texts:
       - Failed to set up special execution directory in %s # systemd 252
       - status=238/STATE_DIRECTORY # systemd 252
+      - Main process exited, code=exited, status=238/STATE_DIRECTORY
       - Failed to set up ExecDirectories symlinks inside mount namespace # systemd 252
     meaning: >-
       The 1.x packages symlink /var/lib/ziti-controller or /var/lib/ziti-router into /var/lib/private, while 2.x uses
@@ -258,6 +261,7 @@ signatures:
     program: deployment
     texts:
       - status=226/NAMESPACE # systemd 252
+      - Main process exited, code=exited, status=226/NAMESPACE
       - Failed to set up mount namespacing%s # systemd 252
       - Failed at step NAMESPACE spawning %s # systemd 252
     meaning: The unit's file system sandbox could not be created, so the process did not start.
@@ -295,6 +299,7 @@ signatures:
     program: deployment
     texts:
       - status=218/CAPABILITIES # systemd 252
+      - Main process exited, code=exited, status=218/CAPABILITIES
       - Failed at step CAPABILITIES spawning %s # systemd 252
     meaning: >-
       The service needs a capability that its host or container does not have, such as managing the network or binding

@@ -8,13 +8,12 @@ signatures:
     severity: info
     program: deployment
     texts:
-      - 'Stopping ziti-%s.service - %s' # systemd 252
+      - 'Stopping %s.service - %s' # systemd 252
       - Stopping OpenZiti Controller # systemd before 249, with the units of the packages
       - Stopping OpenZiti Router
       - Stopping Ziti Edge Tunnel
     capture:
       stop-requested: {text: "yes"}
-      systemd-unit: {field: msg, regex: 'St\w+ (?:Open)?([\w@. -]+?)(?:\.service\b|\.+$)'}
     meaning: A user, a job or the host's shutdown asked systemd to stop or restart the process.
     samples:
       match: ['Oct 20 09:00:00 gw1 systemd[1]: Stopping ziti-edge-tunnel.service - Ziti Edge Tunnel...']
@@ -26,13 +25,12 @@ signatures:
     severity: info
     program: deployment
     texts:
-      - 'Stopped ziti-%s.service - %s' # systemd 252
+      - 'Stopped %s.service - %s' # systemd 252
       - Stopped OpenZiti Controller # systemd before 249, with the units of the packages
       - Stopped OpenZiti Router
       - Stopped Ziti Edge Tunnel
     capture:
       unit-stopped: {text: "yes"}
-      systemd-unit: {field: msg, regex: 'St\w+ (?:Open)?([\w@. -]+?)(?:\.service\b|\.+$)'}
     meaning: systemd has stopped the unit, on request or before restarting it.
     samples:
       match: ['Oct 20 09:00:00 gw1 systemd[1]: Stopped ziti-edge-tunnel.service - Ziti Edge Tunnel.']

@@ -53,5 +53,6 @@ func (s *Source) OwnLines() int { return s.Lines - s.Ignored }
 
 // IsIgnored reports whether the source has lines of other programs, and nothing of or about OpenZiti.
 func (s *Source) IsIgnored() bool {
-	return s.Ignored > 0 && s.Events+s.Unparsed == 0 && s.First.IsZero() && len(s.Streams) == 0 && !s.IsDump
+	hasOwn := slices.ContainsFunc(s.Streams, func(st Stream) bool { return !st.Workload.IsOtherUnit() })
+	return s.Ignored > 0 && s.Events+s.Unparsed == 0 && s.First.IsZero() && !hasOwn && !s.IsDump
 }

@@ -17,8 +17,11 @@ type Stream struct {
 	Version string `json:"version,omitempty"`
 	Wrapper string `json:"wrapper,omitempty"`
 	Records int    `json:"records"`
-	// OnlyNamed is set if it has only systemd's lines about the unit of Process, and none of them is a failure.
-	OnlyNamed bool `json:"only_named,omitempty"`
+	// Workload is set if it has only lines of systemd or the kernel that the parser could give to no program.
+	Workload Workload `json:"workload,omitzero"`
+	// Units are the systemd units that write its records, or that it is about. A name without ".service" is only a
+	// syslog tag or a description.
+	Units []string `json:"units,omitempty"`
 
 	First       time.Time `json:"first"`
 	Last        time.Time `json:"last"`
@@ -28,7 +31,6 @@ type Stream struct {
 	Cut         *Cut        `json:"cut,omitempty"`   // set if it was split from the lines before it
 	Mixed       bool        `json:"mixed,omitempty"` // it has lines of several executables, as a quickstart does
 	Program     string      `json:"-"`               // see parser/programs.yaml
-	Units       []string    `json:"-"`               // the first two systemd units that its records name
 	Envelope    Envelope    `json:"-"`               // the first that its lines had
 	FirstLine   int         `json:"-"`               // the line of its first record
 	Fingerprint Fingerprint `json:"-"`
@@ -55,22 +57,43 @@ type Journal struct {
 	HasSystemd bool `json:"systemd,omitempty"`
 }
 
-// The kernel's names for OpenZiti's executables, which it cuts to 15 characters.
-const (
-	KernelNameOfServer   = "ziti"
-	KernelNameOfTunneler = "ziti-edge-tunne"
-)
-
-// KernelName returns the kernel's name for the Process of a stream.
-func KernelName(process string) string {
-	if strings.HasPrefix(process, KernelNameOfTunneler) {
-		return KernelNameOfTunneler
-	}
-	return KernelNameOfServer
+// A Workload is a systemd unit, or a process that the kernel names.
+type Workload struct {
+	Name       string `json:"name"`                 // without ".service"
+	IsTask     bool   `json:"task,omitempty"`       // the kernel names it
+	Executable string `json:"executable,omitempty"` // like Stream.Process, or else the name of a program
+	Tie        Tie    `json:"tie,omitempty"`
 }
 
-// IsKernelName reports whether the Process of a stream is only the kernel's name for it.
-func IsKernelName(process string) bool { return process == KernelName(process) }
+// AnyServer is that of a process that is only called ziti: a controller, a router or a Go tunneler.
+const AnyServer = "cli"
+
+// TunnelerExecutable is the only one that is no part of the ziti binary.
+const TunnelerExecutable = "ziti-edge-tunnel"
+
+// MayBeSameExecutable reports whether two executables, which may be unknown, can be those of one process.
+func MayBeSameExecutable(a, b string) bool {
+	if a == AnyServer || b == AnyServer {
+		return a != TunnelerExecutable && b != TunnelerExecutable
+	}
+	return a == "" || b == "" || a == b
+}
+
+// A Tie says how surely a Workload runs one of OpenZiti's programs.
+type Tie int
+
+// The ties, from the weakest.
+const (
+	Untied     Tie = iota // it is a job or a command, or has any name
+	MayRunZiti            // it is named after OpenZiti, or is the only unit in its journal
+	RunsZiti              // its name, description or process is that of a program
+	Packaged              // it is the unit of a package
+)
+
+// IsOtherUnit reports whether there is a workload, and nothing about it suggests OpenZiti.
+func (w Workload) IsOtherUnit() bool {
+	return w.Name != "" && w.Tie == Untied && !strings.Contains(w.Name, "ziti") && !strings.Contains(w.Name, "zrok")
+}
 
 // RecordSpan returns the times of the first and the last record, to the millisecond. Unlike First and Last, it ignores
 // the lines of a supervisor such as systemd, unless s was restored from saved state.
@@ -177,7 +200,3 @@ const (
 func WrapperNamesHost(wrapper string) bool {
 	return strings.HasPrefix(wrapper, "journald") || strings.HasPrefix(wrapper, "syslog")
 }
-
-// AsUnitName spells the description of a systemd unit, such as "Ziti Edge Tunnel", like its name. Some lines of an
-// older systemd have only the description.
-func AsUnitName(text string) string { return strings.ToLower(strings.ReplaceAll(text, " ", "-")) }

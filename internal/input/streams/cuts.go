@@ -29,7 +29,7 @@ func (plan *Plan) followCuts(pieces []*Piece) {
 	members := map[Log][]*Piece{} // of each log so far
 	for _, p := range pieces {
 		previous := plan.Previous(p)
-		inConcatenation := p.Host == "" && concatenated[p.File]
+		inConcatenation := p.Host == "" && p.Log.Workload == "" && concatenated[p.File]
 		unnamed := inConcatenation && (previous == nil || !isGlitch(p, previous, longest))
 		switch {
 		case previous == nil || unnamed && !plan.fitsBeside(p, members[previous.Log]):

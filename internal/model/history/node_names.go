@@ -48,7 +48,7 @@ func (hist *History) IsPlatformOutput(name string) bool {
 
 	name = diagnosis.Unmarked(name)
 	isNameless := name == diagnosis.ThisNode || hist.hasAccidentalName(n)
-	return isNameless && (n.Streams[0].IsDmesg() || !diagnosis.SaysRole(name, n.Kind()))
+	return isNameless && (n.Streams[0].Workload().IsTask || !diagnosis.SaysRole(name, n.Kind()))
 }
 
 // describeName tells the views whether the name of n needs a better one. An accidental name does, unless it says what

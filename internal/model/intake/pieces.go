@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"zlog/internal/base/generic"
 	"zlog/internal/base/panics"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -72,8 +71,8 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 	}
 	for _, st := range c.order {
 		source := sources[st.Key.Source]
-		st.Supervisor = source != nil && source.Events == 0
 		st.Pieces = []*streams.Piece{plan.Piece(st.Key.Source, st.Key.Stream)}
+		st.Supervisor = source != nil && source.Events == 0 || st.Workload().Name != ""
 		c.extendToPiece(st)
 
 		// Output such as that of dmesg was collected with the log that it is joined to, and so covers as long.
@@ -89,9 +88,6 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 			if l := c.Record.Log(st.Pieces[0].Key); l != nil {
 				st.Matches = l.Matches()
 				st.First = event.Later(st.First, l.UnobservedUntil)
-				source := sources[st.Key.Source]
-				isPasted := source != nil && source.Format == diagnosis.FormatPlainText // its lines count as records
-				st.Supervisor = st.Supervisor || (isPasted || st.Pieces[0].Records == 0) && st.IsDmesg()
 			}
 		}
 	})
@@ -107,6 +103,10 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 
 	var all []*Stream
 	for _, st := range c.order {
+		source := sources[st.Key.Source]
+		if len(st.Matches)+st.Pieces[0].Records == 0 && source != nil && source.Pods != nil {
+			continue // applyPodStates has left nothing of it
+		}
 		if whole := joined[st.Key]; whole == nil {
 			all = append(all, st)
 		} else if whole.Key == st.Key {
@@ -114,11 +114,6 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 		}
 	}
 	return all
-}
-
-// IsDmesg reports whether only lines of dmesg were recognized in s.
-func (s *Stream) IsDmesg() bool {
-	return len(s.Matches) > 0 && generic.Every(s.Matches, (*event.Match).IsOfDmesg)
 }
 
 // extendToPiece widens the time range of a stream, since a log usually extends beyond its first and last matches.

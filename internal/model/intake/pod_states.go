@@ -2,6 +2,7 @@ package intake
 
 import (
 	"cmp"
+	"path"
 	"slices"
 	"sort"
 	"strconv"
@@ -14,7 +15,7 @@ import (
 )
 
 // applyPodStates completes the matches in kubectl's output with what its other lines say. It dates those about a
-// container's exit, and drops those about a failure that the same output shows to be over.
+// container's exit, and drops those about other applications' pods, or a failure that the output shows to be over.
 func (c *Collector) applyPodStates() {
 	var end time.Time // of all logs
 	for _, st := range c.order {
@@ -22,11 +23,12 @@ func (c *Collector) applyPodStates() {
 	}
 
 	outputs := map[string]*podOutput{}
-	readySince := readyDeployments(c.sources)
+	readySince, others := readyDeployments(c.sources), c.otherPods()
 	for i := range c.sources {
 		if source := &c.sources[i]; len(source.Pods) > 0 {
 			outputs[source.Name] = newPodOutput(source)
 			outputs[source.Name].readySince = readySince
+			outputs[source.Name].isOther = others
 		}
 	}
 
@@ -37,6 +39,33 @@ func (c *Collector) applyPodStates() {
 			slices.Reverse(st.Matches)
 		}
 	}
+}
+
+// otherPods returns the pods of other applications. Nothing about such a pod suggests OpenZiti, and no log is named
+// after it. Unless it is well known, the input must also show OpenZiti's pods, since those may have any name.
+func (c *Collector) otherPods() map[string]bool {
+	isOwn, isForeign := map[string]bool{}, map[string]bool{}
+	hasRecords, showsOwnPod := false, false
+	for _, st := range c.order {
+		if st.Pieces[0].Records > 0 {
+			hasRecords = true
+			isOwn[cmp.Or(st.Log().Host, TrimFileSuffixes(path.Base(st.Path())))] = true
+		}
+	}
+	for i := range c.sources {
+		for _, pod := range c.sources[i].Pods {
+			isOwn[pod.Pod] = isOwn[pod.Pod] || pod.IsOpenZiti || isOwn[cmp.Or(diagnosis.DeploymentOf(pod.Pod), pod.Pod)]
+			showsOwnPod = showsOwnPod || isOwn[pod.Pod] && pod.Pod != ""
+			if _, isKnown := isForeign[pod.Pod]; !isKnown || pod.HasImage {
+				isForeign[pod.Pod] = pod.IsForeign
+			}
+		}
+	}
+
+	for name, isWellKnown := range isForeign {
+		isForeign[name] = name != "" && !isOwn[name] && (showsOwnPod || isWellKnown && hasRecords)
+	}
+	return isForeign
 }
 
 // A deployment is a namespace and the name that some pods in it share.
@@ -70,6 +99,7 @@ type podOutput struct {
 	// isHealthy has the pods that a list shows to have been up for long. A description does not say when it was made.
 	isHealthy  map[string]bool
 	readySince map[deployment]time.Time // from all sources
+	isOther    map[string]bool          // likewise; see otherPods
 
 	lastExited *diagnosis.ContainerState // of the last match that was about an exit
 }
@@ -132,9 +162,6 @@ func isLater(a, b diagnosis.PodEvent) bool { return a.Age < b.Age || a.Age == b.
 // to explain whatever failed at that time.
 var ownPodName = textutil.LazyRegexp(`ziti|ctrl|controller|router|tunnel`)
 
-// minSettled is how long a container must run for Kubernetes to reset its back-off.
-const minSettled = 10 * time.Minute
-
 // apply completes a match of st, and reports whether to keep it. end is the end of all logs.
 func (o *podOutput) apply(m *event.Match, st *Stream, end time.Time) bool {
 	if o.isOver[m.Line] {
@@ -147,6 +174,9 @@ func (o *podOutput) apply(m *event.Match, st *Stream, end time.Time) bool {
 		return true
 	}
 	pod := &o.pods[i]
+	if pod.First <= m.Line && o.isOther[pod.Pod] {
+		return false
+	}
 	k := sort.Search(len(pod.Containers), func(k int) bool { return pod.Containers[k].Last >= m.Line })
 	isOfContainer := k < len(pod.Containers) && pod.Containers[k].First <= m.Line
 
@@ -195,8 +225,6 @@ func (o *podOutput) applyToContainer(
 	if pod.Pod == "" || ownPodName().MatchString(pod.Pod+" "+container.Name) {
 		o.lastExited = container
 		st.date(m, exit.Finished)
-	} else if pod.IsReady && pod.HasForeignImage && !pod.HasOtherImage && end.Sub(exit.Finished) > minSettled {
-		addCapture(m, capture.OtherPod, "yes")
 	}
 	addCapture(m, capture.Pod, pod.Pod)
 	if len(pod.Containers) > 1 {

@@ -37,6 +37,9 @@ type Stream struct {
 // Log returns the log that the stream is part of.
 func (s *Stream) Log() streams.Log { return s.Pieces[0].Log }
 
+// Workload returns the unit or process that all lines of the stream are about, if any.
+func (s *Stream) Workload() diagnosis.Workload { return s.Pieces[0].Workload }
+
 // Path returns the file name of the stream's log, with forward slashes.
 func (s *Stream) Path() string { return strings.ReplaceAll(s.Log().File, `\`, "/") }
 

@@ -44,11 +44,9 @@ func (j *judge) isRequestedExit(m *event.Match) bool {
 		slices.ContainsFunc(j.History.Nodes, (*nodes.Node).HasRecords)
 }
 
-// excuseExits lowers the findings about requested exits, and about past exits of other programs' pods that are ready
-// again, if the logs show nothing that they could have caused.
+// excuseExits lowers the findings about requested exits if the logs show nothing that they could have caused.
 func (j *judge) excuseExits(found []*finding.Judged) {
-	isRoutine := func(m *event.Match) bool { return m.Capture(capture.OtherPod) != "" || j.isRequestedExit(m) }
-	isFault := func(c *finding.Judged) bool { return len(c.Lines) == 0 || !generic.Every(c.Lines, isRoutine) }
+	isFault := func(c *finding.Judged) bool { return len(c.Lines) == 0 || !generic.Every(c.Lines, j.isRequestedExit) }
 	problems := generic.Filter(found, (*finding.Judged).IsProblem)
 	if len(j.Brief)+len(j.Unsettled) > 0 || slices.ContainsFunc(problems, isFault) {
 		return

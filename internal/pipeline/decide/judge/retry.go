@@ -148,7 +148,7 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 			successes = slices.Concat(successes, j.acceptanceTimes(p, lines))
 			slices.SortFunc(successes, time.Time.Compare)
 		}
-		if isSingleStall(lines) && slices.Equal(j.mayBeStalled(lines[0]), []string{node}) {
+		if isSingleStall(lines) && hasHostTime(lines[0]) {
 			successes = slices.Concat(successes, j.workTimes(node))
 			slices.SortFunc(successes, time.Time.Compare)
 		}

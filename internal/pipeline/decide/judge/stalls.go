@@ -20,25 +20,27 @@ import (
 // isStall reports whether m is the kernel's report of a blocked task.
 func isStall(m *event.Match) bool { return m.Capture(capture.Blocked) != "" }
 
+// hasHostTime reports whether m is from a journal. The local times of dmesg cannot be compared with those of a log.
+func hasHostTime(m *event.Match) bool { return diagnosis.StreamHost(m.Stream) != "" }
+
 // isSingleStall reports whether lines are the reports of one stall. If stalls keep returning, the work between them is
 // no recovery.
 func isSingleStall(lines []*event.Match) bool {
 	return isStall(lines[0]) && len(health.SplitAtGaps(health.Failures(lines), health.DefaultLimit)) == 1
 }
 
-// withoutOthersStalls drops the reports during which every process that they may be about worked.
+// withoutOthersStalls drops the reports during which their node worked.
 func (j *judge) withoutOthersStalls(lines []*event.Match) []*event.Match {
 	if len(lines) == 0 || !isStall(lines[0]) {
 		return lines
 	}
 
-	isOthers := stallsDuring(lines,
-		func(m *event.Match) [][]time.Time { return generic.Map(j.mayBeStalled(m), j.workTimes) })
-	return slices.DeleteFunc(slices.Clone(lines), func(m *event.Match) bool { return isOthers[m] })
+	isOthers := stallsDuring(lines, j.workTimes)
+	return slices.DeleteFunc(slices.Clone(lines), func(m *event.Match) bool { return isOthers[m] && hasHostTime(m) })
 }
 
-// doubtStalls doubts a stall that has no date, or during which its node carried on. If nothing else still
-// fails, it returns found without the stall, which then only withholds the all-clear.
+// doubtStalls doubts a stall that has no date, is no known node's, or during which its node carried on. If nothing
+// else still fails, it returns found without the stall, which then only withholds the all-clear.
 func (j *judge) doubtStalls(found []*finding.Judged) []*finding.Judged {
 	i := slices.IndexFunc(found, func(c *finding.Judged) bool {
 		return c.Kind == finding.Signature && len(c.Lines) > 0 && isStall(c.Lines[0])
@@ -48,12 +50,15 @@ func (j *judge) doubtStalls(found []*finding.Judged) []*finding.Judged {
 	}
 
 	c := found[i]
-	if c.Status == diagnosis.Resolved && !c.Lines[0].IsOfDmesg() { // local times can make a current stall look old
+	if c.Status == diagnosis.Resolved && hasHostTime(c.Lines[0]) { // local times can make a current stall look old
 		return found
 	}
 
-	carriedOn := stallsDuring(c.Lines, func(m *event.Match) [][]time.Time { return [][]time.Time{j.routineTimes(m)} })
-	if !generic.Every(c.Lines, func(m *event.Match) bool { return m.At.IsZero() || carriedOn[m] }) {
+	carriedOn := stallsDuring(c.Lines, j.routineTimes)
+	isDoubtful := func(m *event.Match) bool {
+		return m.At.IsZero() || carriedOn[m] || len(j.History.Nodes) > 1 && j.History.Node(m.Node).IsPlatformOutput()
+	}
+	if !generic.Every(c.Lines, isDoubtful) {
 		return found
 	}
 
@@ -67,30 +72,20 @@ func (j *judge) doubtStalls(found []*finding.Judged) []*finding.Judged {
 	return found
 }
 
-// mayBeStalled returns the nodes that a report may be about.
-func (j *judge) mayBeStalled(m *event.Match) (names []string) {
-	for _, n := range j.History.Nodes {
-		if n.MayBeStalled(m) {
-			names = append(names, n.Name)
-		}
-	}
-	return names
-}
-
-// stallsDuring returns the reports of each stall in whose second half each of some nodes was active. activity returns
-// the sorted times of each such node.
-func stallsDuring(lines []*event.Match, activity func(*event.Match) [][]time.Time) map[*event.Match]bool {
+// stallsDuring returns the reports of each stall in whose second half its node was active. activity returns the
+// sorted times of a node.
+func stallsDuring(lines []*event.Match, activity func(node string) []time.Time) map[*event.Match]bool {
 	const minHalf = 100 * time.Second // older kernels always report 120 seconds
 	during := map[*event.Match]bool{}
 	for _, own := range groupByNode(lines) {
-		work := activity(own[0])
+		work := activity(own[0].Node)
 		for _, run := range health.SplitAtGaps(health.Failures(own), health.DefaultLimit) {
 			stall := health.Merge(run)
 			seconds, _ := strconv.Atoi(stall.Lines[len(stall.Lines)-1].Capture(capture.Blocked))
 			half := max(minHalf, time.Duration(seconds)*time.Second/2)
-			worked := func(times []time.Time) bool { return anyBetween(times, stall.Last.Add(-half), stall.Last) }
+			worked := anyBetween(work, stall.Last.Add(-half), stall.Last)
 			for _, m := range stall.Lines {
-				during[m] = len(work) > 0 && generic.Every(work, worked)
+				during[m] = worked
 			}
 		}
 	}
@@ -105,12 +100,12 @@ func (j *judge) workTimes(node string) []time.Time {
 	return j.Dials.SuccessesOn(node)
 }
 
-// routineTimes returns the times, in order, at which the node of a report worked or logged an info line. A controller
+// routineTimes returns the times, in order, at which a node worked or logged an info line. A controller
 // whose disk hangs can still serve reads, so such lines do not prove that it works.
-func (j *judge) routineTimes(report *event.Match) []time.Time {
-	times := slices.Clone(j.workTimes(report.Node))
+func (j *judge) routineTimes(node string) []time.Time {
+	times := slices.Clone(j.workTimes(node))
 	for _, m := range j.Matches {
-		if m.Node == report.Node && m.Level == event.LevelInfo && m.Effect == "" && !m.InShutdown && !isStall(m) {
+		if m.Node == node && m.Level == event.LevelInfo && m.Effect == "" && !m.InShutdown && !isStall(m) {
 			times = append(times, m.At, m.LastAt)
 		}
 	}
