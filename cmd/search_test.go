@@ -245,3 +245,19 @@ func TestSearch_CountsByMemberWithDotInItsName(t *testing.T) {
 		t.Errorf("got %s%s", out, errOut)
 	}
 }
+
+// A phrase skips the files that lack it and, in a single log, the dials and Raft entries. A time term prevents both.
+func TestSearch_PhraseFindsWhatAFullAnalysisDoes(t *testing.T) {
+	t.Parallel()
+	dials, raft := filepath.Join("..", "testdata", "dial", "billing"), filepath.Join("..", "testdata", "logs", "quorum-loss")
+	for _, c := range [][2]string{
+		{dials, "refused"}, {filepath.Join(dials, "host.log"), "refused"},
+		{raft, "quorum"}, {filepath.Join(raft, "ctrl1.log"), "leader"},
+	} {
+		fast, _, code := zlog(t, "", "search", c[1], c[0])
+		full, _, _ := zlog(t, "", "search", c[1]+" until:2099-01-01", c[0])
+		if fast != full || code != 0 {
+			t.Errorf("%v: exit status %d, with:\n%s\nwant:\n%s", c, code, fast, full)
+		}
+	}
+}
