@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"errors"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"syscall"
@@ -103,5 +104,19 @@ func TestCached_WritesNothingInAnotherUsersHome(t *testing.T) {
 		if entries, err := os.ReadDir(deepest); err != nil || len(entries) > 0 {
 			t.Errorf("~/%s holds %v (%v)", existing, entries, err)
 		}
+	}
+}
+
+// executableChecksum relies on the linker for this.
+func TestExecutable_StartsWithItsBuildID(t *testing.T) {
+	name, err := os.Executable()
+	must(t, err)
+	id, err := exec.CommandContext(t.Context(), "go", "tool", "buildid", name).Output()
+	must(t, err)
+	data, err := os.ReadFile(name)
+	must(t, err)
+
+	if id = bytes.TrimSpace(id); len(id) == 0 || !bytes.Contains(data[:buildIDBytes], id) {
+		t.Errorf("the first %d bytes lack the build ID %q", buildIDBytes, id)
 	}
 }
