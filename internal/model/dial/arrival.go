@@ -1,6 +1,7 @@
 package dial
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -16,14 +17,17 @@ const minConnectTimeout = 126 * time.Second
 type caller struct {
 	in              *processLog
 	service, client string
-	socket          uint64 // 0 stands for all dials of the client that no socket identifies
 }
+
+// A callerSocket is a numbered caller and its socket, which is 0 for all its dials that no socket identifies.
+type callerSocket struct{ caller, socket uint64 }
 
 // failedArrivals maps each arrival at a host whose dial then failed there to the line about that failure. A host logs
 // no circuit IDs. The observations of each log must be in order.
 func failedArrivals(observations []*observation) map[*observation]*observation {
-	failed := map[*observation]*observation{}
-	for _, lines := range groupByFailingCaller(observations) {
+	groups := groupByFailingCaller(observations)
+	failed := make(map[*observation]*observation, len(groups))
+	for _, lines := range groups {
 		pairPromptErrors(pairTimeouts(lines, failed), failed)
 	}
 	return failed
@@ -31,51 +35,70 @@ func failedArrivals(observations []*observation) map[*observation]*observation {
 
 // groupByFailingCaller returns the lines of the hosts about each caller that has a failure. If an arrival and a failure
 // have the same socket, they are a group of their own. An application that embeds an SDK sends no socket.
-func groupByFailingCaller(observations []*observation) map[caller][]*observation {
-	callerOf := func(o *observation) caller { return caller{o.log, o.service, o.client, o.socket} }
-	hasArrived := map[caller]bool{} // has a key for each caller with a failure
-	for _, o := range observations {
-		if !o.ok && o.loggedBy == dialstep.Host && !o.folded {
-			hasArrived[callerOf(o)] = false
-		}
-	}
-	if len(hasArrived) == 0 {
+func groupByFailingCaller(observations []*observation) (groups [][]*observation) {
+	isFailure := func(o *observation) bool { return !o.ok && o.loggedBy == dialstep.Host && !o.folded }
+	if !slices.ContainsFunc(observations, isFailure) {
 		return nil
 	}
 
-	for _, o := range observations {
-		if _, hasFailed := hasArrived[callerOf(o)]; hasFailed && o.isArrival() {
-			hasArrived[callerOf(o)] = true
+	sockets := socketsOf(observations)
+	hasArrived := make(map[callerSocket]bool, len(observations)/2) // has a key for each socket with a failure
+	for i, o := range observations {
+		if isFailure(o) {
+			hasArrived[sockets[i]] = false
+		}
+	}
+	for i, o := range observations {
+		if _, hasFailed := hasArrived[sockets[i]]; hasFailed && o.isArrival() {
+			hasArrived[sockets[i]] = true
 		}
 	}
 
-	groupOf := func(c caller) caller {
-		if !hasArrived[c] {
-			c.socket = 0
+	numbers := make(map[callerSocket]int, len(hasArrived)) // of the groups, from 1
+	for i, o := range observations {
+		if !hasArrived[sockets[i]] {
+			sockets[i].socket = 0
 		}
-		return c
-	}
-	groups := map[caller][]*observation{}
-	for c := range hasArrived {
-		groups[groupOf(c)] = nil
-	}
-
-	for _, o := range observations {
-		if o.loggedBy != dialstep.Host || o.folded {
-			continue
+		if isFailure(o) && numbers[sockets[i]] == 0 {
+			groups = append(groups, nil)
+			numbers[sockets[i]] = len(groups)
 		}
-		c := groupOf(callerOf(o))
-		if lines, hasFailed := groups[c]; hasFailed {
-			groups[c] = append(lines, o)
+	}
+	for i, o := range observations {
+		if n := numbers[sockets[i]]; n > 0 && o.loggedBy == dialstep.Host && !o.folded {
+			groups[n-1] = append(groups[n-1], o)
 		}
 	}
 	return groups
+}
+
+// socketsOf returns the socket of each observation. Callers are numbered, because their names are slow to hash.
+func socketsOf(observations []*observation) []callerSocket {
+	numbers := map[caller]uint64{}
+	ofKind := map[*kind]uint64{} // if the service is the one that it logs
+	sockets := make([]callerSocket, len(observations))
+	for i, o := range observations {
+		n := ofKind[o.kind]
+		if c := (caller{o.log, o.service, o.client}); n == 0 || o.service != o.loggedService {
+			n = cmp.Or(numbers[c], uint64(len(numbers)+1))
+			numbers[c] = n
+			if o.service == o.loggedService {
+				ofKind[o.kind] = n
+			}
+		}
+		sockets[i] = callerSocket{n, o.socket}
+	}
+	return sockets
 }
 
 // pairTimeouts adds to failed each arrival of one caller that a timeout follows by as long as Linux waits, and the
 // arrival of the controller's immediate retry. The client has given up long before that retry. It returns the other
 // lines.
 func pairTimeouts(lines []*observation, failed map[*observation]*observation) (rest []*observation) {
+	if !slices.ContainsFunc(lines, func(o *observation) bool { return o.delay() > 0 }) {
+		return lines
+	}
+
 	var waiting []*observation
 	var timeout *observation // the timeout that was logged since the last arrival, if any
 	for _, o := range lines {
