@@ -2,8 +2,11 @@ package e2e
 
 import (
 	"context"
+	"fmt"
 	"path/filepath"
 	"reflect"
+	"slices"
+	"strings"
 	"testing"
 
 	"zlog/e2e/zlogtest"
@@ -42,5 +45,30 @@ func TestReadings_RecordsWithOneDigestReadTheSame(t *testing.T) {
 	}
 	if repeats < 1000 {
 		t.Errorf("only %d repeats were compared", repeats)
+	}
+}
+
+// A Matcher shares its work between lines that differ only in their digits. Set.Match remembers nothing.
+func TestMatcher_AgreesWithMatchingEachLineAlone(t *testing.T) {
+	t.Parallel()
+	pack := zlogtest.Rules(t)
+	matcher := pack.Matcher()
+	describe := func(matches []*event.Match) (all []string) {
+		for _, m := range matches {
+			all = append(all, fmt.Sprint(m.Signature, m.Wording, m.Words, m.Captures))
+		}
+		return all
+	}
+
+	otherDigits := strings.NewReplacer("1", "2", "3", "1", "4", "5", "9", "3")
+	for _, sig := range testscope.Sample(t, pack.Signatures, 300) {
+		for _, sample := range sig.Samples.Get().Match {
+			lines := strings.Repeat(sample+"\n"+otherDigits.Replace(sample)+"\n", 3)
+			zlogtest.ForEachRecord(lines, func(e *event.Event) {
+				if got, want := describe(matcher.Match(e)), describe(pack.Match(e)); !slices.Equal(got, want) {
+					t.Errorf("%s:\ngot  %q\nwant %q", e.Text, got, want)
+				}
+			})
+		}
 	}
 }

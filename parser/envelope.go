@@ -92,7 +92,7 @@ func (u *unwrapper) findPayloadField(line []byte) int {
 		}
 
 		env.text = field.unquote(env.text[:0])
-		kind := u.innermostKind(env.text)
+		kind := u.recentKind(env.text)
 		if kind == kindUnknown {
 			continue
 		}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/parser/format"
@@ -97,11 +98,25 @@ func (u *unwrapper) unwrapInner(w *unwrappedLine, shape *lineShape, in *unwrappe
 		}
 	}
 
-	if u.innermostKind(p) == kindUnknown {
+	if u.recentKind(p) == kindUnknown {
 		return wrapNone
 	}
 	inner.ident = append(inner.ident[:0], w.ident...)
 	return inner.unwrap(p, &inner.classifier, in)
+}
+
+// recentKind is innermostKind with a cache. A crash loop has the same few lines of systemd, and the same fields.
+func (u *unwrapper) recentKind(p []byte) lineKind {
+	const minCalls = 100 // for the cache to be worth its memory
+	if u.kindCalls++; u.kindCalls < minCalls || len(p) == 0 || len(p) > textutil.MaxCachedBytes {
+		return u.innermostKind(p)
+	}
+
+	kind, isKnown := u.kinds.Lookup(p)
+	if !isKnown {
+		*kind = u.innermostKind(p)
+	}
+	return *kind
 }
 
 // innermostKind returns the kind of the record or crash that p is or wraps, or kindUnknown. It does not change what u

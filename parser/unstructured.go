@@ -200,9 +200,12 @@ func (a *recordAssembler) mentionsKnownProgram(p []byte) bool {
 //	Suppressed 5321 messages from ziti-controller.service
 func (a *recordAssembler) recordJournaldSuppression(st *stream, p []byte, wrapperTime timestamp) {
 	rest, ok := bytes.CutPrefix(p, []byte("Suppressed "))
+	if !ok {
+		return
+	}
 	number, unit, found := bytes.Cut(rest, []byte(" messages from "))
 	n, err := strconv.Atoi(string(number))
-	if !ok || !found || err != nil || len(a.source.Gaps) >= maxGaps {
+	if !found || err != nil || len(a.source.Gaps) >= maxGaps {
 		return
 	}
 

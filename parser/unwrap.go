@@ -116,10 +116,12 @@ type unwrapper struct {
 	names         []byte
 	described     podRef // the pod in the current kubectl describe output
 	lastKind      wrapperKind
-	sawRecordList bool              // a document held a list of records
-	sawRecord     bool              // the last object inspected was a record rather than a document
-	lineKey       string            // the field that held the record in the last document
-	hosts         map[string]string // host by container name
+	sawRecordList bool                     // a document held a list of records
+	sawRecord     bool                     // the last object inspected was a record rather than a document
+	lineKey       string                   // the field that held the record in the last document
+	hosts         map[string]string        // host by container name
+	kinds         textutil.Cache[lineKind] // see recentKind
+	kindCalls     int
 	prefixes      prefixLearner
 	envelope      envelope
 	relaying      bool // a supervisor's record has held another record

@@ -62,7 +62,7 @@ func (sig *Signature) matchesAnyWriter() bool {
 // so far, and the result is the new number.
 func (m *Matcher) matchUserText(e *event.Event, n int) int {
 	var best *messagePattern
-	m.found = m.set.messages().texts.Find(e.Msg, m.found[:0])
+	m.found = m.set.messages().texts.Find(string(m.shaper.Shape(e.Msg)), m.found[:0])
 	for _, h := range m.found {
 		p := m.pattern(h.Owner)
 		isCandidate := m.set.Signatures[p.signature].matchesAnyWriter() && (!p.generic || n == 0)

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 )
 
@@ -14,10 +16,11 @@ import (
 //
 // A record is cached the second time that it occurs. The first time, only its hash is stored.
 type matchCache struct {
-	hashes  [maxCachedRecords]uint64
-	entries [maxCachedRecords]cacheEntry
-	key     []byte
-	digest  uint64 // the hash of the record that was last passed to lookup; 0 if it cannot be cached
+	hashes   [maxCachedRecords]uint64
+	entries  [maxCachedRecords]cacheEntry
+	patterns textutil.Cache[[]*messagePattern] // those that may occur in a value, by its shape
+	key      []byte
+	digest   uint64 // the hash of the record that was last passed to lookup; 0 if it cannot be cached
 }
 
 // digestSeed is shared, so that the digests of all matchers can be compared.
@@ -47,11 +50,11 @@ const (
 // entry without a key, which the caller should fill with store.
 func (c *matchCache) lookup(e *event.Event) *cacheEntry {
 	c.digest = 0
-	if len(e.Text) > maxCachedBytes || strings.IndexByte(e.Text, '\n') >= 0 {
+	if len(e.Text) > maxCachedBytes || strings.IndexByte(e.Text, '\n') >= 0 || e.Loose && e.Msg != e.Text {
 		return nil
 	}
 
-	key := append(append(c.key[:0], byte(e.Level)), e.Program...)
+	key := append(append(c.key[:0], byte(e.Level), byte(generic.Btoi(e.Loose))), e.Program...)
 	for _, s := range [...]string{e.File, e.Func, e.Msg} {
 		key = append(append(key, 0), s...)
 	}
