@@ -167,8 +167,8 @@ func (c *goroutineCounter) takePileUps() (found []*stackCount) {
 	return found
 }
 
-// emitStacks emits the pile-ups and the longest waits for a mutex in the dump that st is holding. Each spans the rest of
-// the dump, so that an excerpt has the same count.
+// emitStacks emits the pile-ups and the longest waits for a mutex in the dump that st is holding. Each spans the rest
+// of the dump, so that an excerpt has the same count.
 func (a *recordAssembler) emitStacks(st *stream) {
 	stacks := map[int]string{} // by line
 	st.goroutines.endGoroutine()
@@ -195,5 +195,7 @@ func (a *recordAssembler) emitStacks(st *stream) {
 
 // showsLeakOrHang reports whether e is a pile-up or a long wait for a mutex.
 func showsLeakOrHang(e *event.Event) bool {
-	return slices.ContainsFunc(e.Fields, func(f event.Field) bool { return f.Key == pileUpField || f.Key == lockWaitField })
+	return slices.ContainsFunc(e.Fields, func(f event.Field) bool {
+		return f.Key == pileUpField || f.Key == lockWaitField
+	})
 }

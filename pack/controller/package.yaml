@@ -145,7 +145,7 @@ signatures:
     operation: start a controller
     texts:
       - 'Failed to determine user credentials: No such process' # systemd
-      - "Failed to determine credentials for user 'ziti-%s': %s" # systemd 259
+      - "Failed to determine credentials for user 'ziti-%s': Unknown user" # systemd 259
       - 'Failed at step USER spawning %s: No such process' # systemd
       - code=exited, status=217/USER # systemd
     capture:

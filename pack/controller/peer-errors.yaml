@@ -233,7 +233,7 @@ signatures:
         command: '@test-port {newAddr.host|the host in newAddr} {newAddr.port|its port}'
         expect: a connection, unless that member only dials out.
         run-on: the leader
-      - repair: If the address is wrong, correct `ctrl.options.advertiseAddress` on that member, and restart it.
+      - repair: If the address is wrong, correct `ctrl.options.advertiseAddress` on that member to a name in its certificate's SANs, and restart it.
         command: '@change-config'
         warning: restarting interrupts logins and new dials through that controller.
     samples:

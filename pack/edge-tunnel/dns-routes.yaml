@@ -605,8 +605,8 @@ signatures:
       - ip route cmd popen(%s) failed [%s:%s] # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c
       - 'tap: failed to add route ''%s'': %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tap.c
       - 'tap: failed to delete route ''%s'': %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tap.c
-      - 'failed to create exclusion route: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c
-      - 'failed to create exclusion route[%s]: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c
+      - 'failed to create exclusion route: %d' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c
+      - 'failed to create exclusion route[%s]: %d' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c
     capture: [route]
     harmless-note: >-
       On Windows, a steadily repeating exclusion route failure is harmless unless an intercepted range contains a

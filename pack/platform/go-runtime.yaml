@@ -454,6 +454,7 @@ diagnoses:
         cluster-warning: In a cluster, restart one controller at a time, to keep quorum.
       - confirm: Confirm that the operation that hung now completes.
       - prevent: Upgrade to the latest patch release. If that also hangs, report it with the full dump.
+        upgrades: affected-node
     confirm: [{command: '@dump-stack', expect: the same goroutine with a longer wait}]
     alternatives: [{cause: The goroutine that holds the lock is waiting for a stalled disk or peer., check: the dump has it in a system call or in `IO wait`.}]
     references: ["https://github.com/openziti/ziti/issues"]

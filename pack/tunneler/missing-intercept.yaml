@@ -55,6 +55,7 @@ diagnoses:
         run-on: '{node}'
       - case: you can upgrade now
         repair: Upgrade to the latest patch release of OpenZiti 1.6 or 2.0.
+        upgrades: affected-node
         warning: restarting drops all connections through this process.
       - case: otherwise
         repair: Give each service a unique hostname until you can.
@@ -64,6 +65,7 @@ diagnoses:
         expect: a rule for each service.
         run-on: '{node}'
       - prevent: Upgrade to the latest patch release of OpenZiti 1.6 or 2.0.
+        upgrades: affected-node
         warning: restarting drops all connections through this process.
         for: resolved
     confirm:
