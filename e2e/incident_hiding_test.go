@@ -52,6 +52,20 @@ func TestHiding_RepairedFaultChangesNothingAboutTheNext(t *testing.T) {
 	}
 }
 
+func TestHiding_InitializationHidesNoLaterLoss(t *testing.T) {
+	t.Parallel()
+	const used = "ctrl1: 01:00 starts-empty ctrl1, 01:01 bootstraps, 09:00 applies 7 CreateIdentityCmd, " +
+		"09:29 controller-stops, 09:30 starts-empty ctrl1, 09:30:06 bootstraps, 29:00 applies 9 CreateIdentityCmd"
+	r := zlogtest.Diagnose(t, "", writeEntries(t, used+", 30:01 controller-stops, 30:02 starts-empty ctrl1"))
+
+	isSecondLoss := func(d diagnosis.Diagnosis) bool {
+		return d.ID == "data-dir-lost" && d.Role == diagnosis.RootCause && d.From.Hour() == 6
+	}
+	if !slices.ContainsFunc(r.Diagnoses, isSecondLoss) {
+		t.Errorf("the second loss is no incident of its own:\n%s", describeExactly(r))
+	}
+}
+
 func TestHiding_InitializationKeepsOnlyItsOwnSymptoms(t *testing.T) {
 	t.Parallel()
 	const (
