@@ -89,6 +89,8 @@ func TestSDKApplications_OnlyRetriesInTheRangeBlockTheVerdict(t *testing.T) {
 	}{
 		{"wrong passwords", everyMinute(ambiguousError, 0, 2) + everyMinute(ambiguousError, 40, 41), "--ongoing", false},
 		{"retries in the range", retries, "--since=2026-11-22T20:15:00Z", true},
+		{"retries with the SDK's text in a field",
+			everyMinute(`level=error msg="cannot start" error="config file (/etc/id.json) is not found"`, 10, 20), "--ongoing", true},
 		{"earlier retries", retries, "--since=2026-11-22T20:40:00Z", false},
 		{"later retries", retries, "--until=2026-11-22T20:05:00Z", false},
 	}

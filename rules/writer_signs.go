@@ -5,6 +5,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/logtext"
 )
 
 // UserRuleFilter returns a function that reports whether a signature that the user added matches an event. It returns
@@ -35,8 +36,9 @@ func (s *Set) SignReader(expected []string) func(*event.Event) event.Sign {
 		// The SDK's message shows the writer even if the error inside it explains the record better.
 		sign := m.signOfTexts(e, e.Msg)
 		for i := range e.Fields {
-			if m.signOfTexts(e, e.Fields[i].Value) == event.ProofOfZiti {
-				return event.ProofOfZiti
+			inField := m.signOfTexts(e, e.Fields[i].Value)
+			if inField == event.ProofOfZiti || slices.Contains(logtext.ErrorFields, e.Fields[i].Key) {
+				sign = max(sign, inField)
 			}
 		}
 
