@@ -246,6 +246,11 @@ func (s *Store) giveUp(l *Log) bool {
 		}
 		l.UnobservedUntil = event.Later(l.UnobservedUntil, t.time().Add(t.duration()))
 		l.Truncated = true
+		of := l.series[t.series]
+		if t.time().Sub(of.givenUpTo) > event.Related {
+			of.givenUpFrom = t.time()
+		}
+		of.givenUpTo = t.time().Add(t.duration())
 		t.count = 0
 		dropped++
 	}

@@ -64,7 +64,11 @@ func (l *Log) Matches() []*event.Match {
 		end := &ends[line.tick.series]
 		if line.own != nil || line.tick.startsRun() || *end == 0 {
 			for i := range line.Model {
-				all = append(all, line.Match(i))
+				m := line.Match(i)
+				if of := l.series[line.Series]; *end == 0 && line.Time.Sub(of.givenUpTo) <= event.Related {
+					m.Unkept = line.Time.Sub(of.givenUpFrom)
+				}
+				all = append(all, m)
 			}
 			*end = len(all)
 			continue

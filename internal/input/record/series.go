@@ -33,6 +33,8 @@ type series struct {
 	runLength             *int // in ticks; shared with the samples of the run
 	startups, transitions int  // the log's counts when the last tick was added
 
+	givenUpFrom, givenUpTo time.Time // the last run of its lines that the budget has dropped
+
 	// repeatsDials is set if its lines are also successful dials, whose own series has their times. Only the first
 	// keeps its text.
 	repeatsDials bool
