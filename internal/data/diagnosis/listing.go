@@ -1,5 +1,11 @@
 package diagnosis
 
+import (
+	"slices"
+	"strings"
+	"time"
+)
+
 // A Listing is a list of containers or pods in a terminal session.
 type Listing struct {
 	Installation string // the type whose programs it lists, such as docker
@@ -26,6 +32,18 @@ type ListedProgram struct {
 	IsUncertain bool // IsOpenZiti is a guess, as for a private image or a pod that is merely called a controller
 	HasEnded    bool // it is a pod that will not run again
 	IsHealthy   bool // it is known to work, or is a task that has finished
+
+	// These are set for a container. ExitAge is its Age unless it has exited.
+	Image        string // without its registry and its tag
+	Age, ExitAge time.Duration
+}
+
+// IsReplaced reports whether a row is that of a container which exited before a healthy one of its image was created.
+func (l *Listing) IsReplaced(row ListedProgram) bool {
+	return strings.HasPrefix(row.State, "Exited") && slices.ContainsFunc(l.Rows, func(o ListedProgram) bool {
+		isSameProgram := o.Image == row.Image && slices.Equal(o.Kinds, row.Kinds)
+		return isSameProgram && o.IsHealthy && o.Age > 0 && o.Age <= row.ExitAge && o.Age < row.Age
+	})
 }
 
 // An UnreadOutput is what a pasted command printed, if that is neither a log nor known to be healthy.

@@ -216,7 +216,7 @@ func (s *signSearch) listedState(kind diagnosis.Kind) string {
 	for i := 0; s.g.Status != diagnosis.Resolved && i < len(s.logs.Sources); i++ {
 		units = append(units, s.logs.Sources[i].Units...)
 		for _, list := range s.logs.Sources[i].Listings {
-			rows = append(rows, list.Rows...)
+			rows = append(rows, slices.DeleteFunc(slices.Clone(list.Rows), list.IsReplaced)...)
 		}
 	}
 
