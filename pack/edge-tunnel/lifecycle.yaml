@@ -432,7 +432,7 @@ diagnoses:
     references: ["https://github.com/openziti/ziti-tunnel-sdk-c"]
     suppresses: [exits-silently-in-loop]
     resolved-by:
-      - {see: [identity-loaded, client-reached-controller], at: node}
+      - {see: [identity-loaded, client-reached-controller, tunneler-identity-enrolled, client-reached-router], at: node}
     labels:
       identity-awaited: no line shows that it loads
       identity-file-found: no line shows that it loads
@@ -442,8 +442,8 @@ diagnoses:
         steps:
           - {see: identity-awaited, at: node, as: wait}
           - {see: tunneler-starts, at: node, as: start, within: {of: wait, from: -10s, to: 0s}}
-          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: start, before: wait}
-          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, within: {of: wait, from: 0s, to: 10s}}
+          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller, tunneler-identity-enrolled, client-reached-router], at: node, after: start, before: wait}
+          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller, tunneler-identity-enrolled, client-reached-router], at: node, within: {of: wait, from: 0s, to: 10s}}
       # A tunneler that knows the identity from an earlier run does not log that it awaits it.
       - name: identity known from an earlier run
         confidence: likely
@@ -454,7 +454,7 @@ diagnoses:
         steps:
           - {see: identity-file-found, at: node, as: found}
           - {see: [story-dns-set, tunneler-dns-fallback], at: node, after: found, within: {of: found, from: 0s, to: 10s}}
-          - {absent: [identity-awaited, identity-loaded, identity-not-loaded, client-reached-controller], at: node, within: {of: found, from: -1s, to: 1m}}
+          - {absent: [identity-awaited, identity-loaded, identity-not-loaded, client-reached-controller, client-reached-router], at: node, within: {of: found, from: -1s, to: 1m}}
       - name: stopped without having loaded it
         confidence: likely
         summary: >-
@@ -463,9 +463,9 @@ diagnoses:
         blame: [node]
         steps:
           - {see: identity-file-found, at: node, as: found}
-          - {absent: [identity-awaited, identity-loaded, identity-not-loaded, client-reached-controller, tunneler-stopped], at: node, within: {of: found, from: -1s, to: 1m}}
+          - {absent: [identity-awaited, identity-loaded, identity-not-loaded, client-reached-controller, client-reached-router, tunneler-stopped], at: node, within: {of: found, from: -1s, to: 1m}}
           - {see: tunneler-stopped, at: node, as: stop, within: {of: found, from: 1m, to: 24h}}
-          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: found, before: stop}
+          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller, tunneler-identity-enrolled, client-reached-router], at: node, after: found, before: stop}
       # Without an identity the tunneler logs nothing more, so its log ends within a second. Configuring DNS is its last
       # step, by which time it has normally loaded its identities.
       - name: log ends after startup
@@ -477,7 +477,7 @@ diagnoses:
           - {see: [identity-awaited, identity-file-found], at: node, as: wait}
           - {see: tunneler-starts, at: node, within: {of: wait, from: -10s, to: 0s}}
           - {see: [story-dns-set, tunneler-dns-fallback], at: node, after: wait, within: {of: wait, from: 0s, to: 10s}}
-          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: wait}
+          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller, tunneler-identity-enrolled, client-reached-router], at: node, after: wait}
       # In run-host mode there is no DNS, so loading the identities is the last step.
       - name: log ends after startup in run-host mode
         confidence: possible
@@ -488,6 +488,6 @@ diagnoses:
           - {see: [identity-awaited, identity-file-found], at: node, as: wait}
           - {see: tunneler-sdk-initialized, at: node, as: sdk, before: wait, within: {of: wait, from: -10s, to: 0s}}
           - {absent: tunneler-dns-range-set, at: node, after: sdk}
-          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: sdk}
+          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller, tunneler-identity-enrolled, client-reached-router], at: node, after: sdk}
           # Only a loaded identity sends requests.
           - {absent: [client-controller-unreachable, client-login-lost], at: node, after: wait}
