@@ -60,13 +60,13 @@ func TestJournalEnd_LinesOfOtherProgramsShowHowLongANodeWasWatched(t *testing.T)
 			files := map[string]string{}
 			for i, entries := range c.files {
 				for entry := range strings.SplitSeq(entries, ", ") {
-					var hour time.Duration
+					var hour int
 					var host, kind string
 					if _, err := fmt.Sscan(entry, &hour, &host, &kind); err != nil {
 						t.Fatal(err)
 					}
 					k := kinds[kind]
-					files[fmt.Sprint("journal", i)] += form(day.Add(hour*time.Hour), host, k[0], k[1], k[2])
+					files[fmt.Sprint("journal", i)] += form(day.Add(time.Duration(hour)*time.Hour), host, k[0], k[1], k[2])
 				}
 			}
 

@@ -95,6 +95,12 @@ func TestUnits_AnyNameGivesTheAnswerOfThePackagedUnit(t *testing.T) {
 	}
 }
 
+func TestUnits_StepsControlTheUnitOfTheSite(t *testing.T) {
+	t.Parallel()
+	_, out, _ := zlogtest.Run(t, unitJournal("edge", "Edge node", "00:00 starts boots, 10:00 killed"), "diagnose")
+	zlogtest.CheckText(t, out, "systemctl status edge", "ziti-router")
+}
+
 func TestUnits_DescriptionShowsTheProgramWithoutItsLines(t *testing.T) {
 	t.Parallel()
 	const entries = "00:00 host-runs starts missing, 00:03 again starts missing"
@@ -173,5 +179,21 @@ func TestUnits_PodOfOtherApplication(t *testing.T) {
 			log := regexp.MustCompile(`(?m)^\S+ gw \S+ `).ReplaceAllString(routerLines(0, 30), "")
 			zlogtest.CheckText(t, answerToFiles(t, map[string]string{"pods.txt": c.output, c.log: log}), c.want, c.not)
 		})
+	}
+}
+
+func TestUnits_ReplacedContainerIsNoSign(t *testing.T) {
+	t.Parallel()
+	const list = "$ docker ps -a\nCONTAINER ID   IMAGE   COMMAND   CREATED   STATUS   PORTS   NAMES\n" +
+		"3f1c2b7a9d10   openziti/ziti-host:1.7   \"/entry\"   %s ago   Up 5 hours      ziti-host\n" +
+		"9a8b7c6d5e4f   openziti/ziti-host:1.5   \"/entry\"   3 weeks ago   Exited (143) 5 hours ago      ziti-host-old\n"
+	for created, isSign := range map[string]bool{"5 hours": false, "2 days": true} {
+		logs := writeEntries(t, failingWiki)
+		writeBeside(t, logs, "ps.txt", fmt.Sprintf(list, created))
+
+		_, out, _ := zlogtest.Run(t, "", logs)
+		if got := strings.Contains(zlogtest.Unwrap(out), `could host services as "Exited`); got != isSign {
+			t.Errorf("beside a container that is %s old:\n%s", created, out)
+		}
 	}
 }

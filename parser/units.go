@@ -240,7 +240,8 @@ func (a *recordAssembler) platformStream(w *writer, line *unwrappedLine, shape *
 	u := a.unitsOf(host).follow(l, line.at)
 	if u.writer == nil && u.workload().Tie == diagnosis.Untied && (a.source.Ignored > 0 || !isZitiName(u.Name)) {
 		hasEnded := l.verb == "Stopping " || containsAny(l.rest, loadWriterSigns().UnitFailures)
-		info.isOtherUnit = !u.isKept && (!hasEnded || u.isJob || runsOthers(u.Name)) || a.isWantedAnyway(line, shape, info)
+		isKept := u.isKept || hasEnded && !u.isJob && !runsOthers(u.Name)
+		info.isOtherUnit = !isKept || a.isWantedAnyway(line, shape, info)
 		if info.isOtherUnit {
 			return nil
 		}

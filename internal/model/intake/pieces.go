@@ -104,7 +104,8 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 	var all []*Stream
 	for _, st := range c.order {
 		source := sources[st.Key.Source]
-		if len(st.Matches)+st.Pieces[0].Records == 0 && source != nil && source.Pods != nil {
+		isOutput := source != nil && (st.Pieces[0].Records == 0 || source.Format == diagnosis.FormatPlainText)
+		if isOutput && len(st.Matches) == 0 && source.Pods != nil {
 			continue // applyPodStates has left nothing of it
 		}
 		if whole := joined[st.Key]; whole == nil {

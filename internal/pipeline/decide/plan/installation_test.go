@@ -7,19 +7,6 @@ import (
 	"zlog/internal/data/diagnosis"
 )
 
-func TestDetectUnits(t *testing.T) {
-	unit := func(log string) string {
-		return newDraft("failed 9 | from a package; started 5 id=c1;" + log).nodes[0].CustomUnit
-	}
-	const own = "service-started 5 | unit ziti-lab;"
-	check(t, []row{
-		{"systemd started it with the process", unit(own), "ziti-lab"},
-		{"at another time", unit("service-started 7 | unit ziti-lab"), ""},
-		{"with a second unit", unit(own + "service-started 5 | unit ziti-other"), ""},
-		{"the packaged unit ran too", unit(own + "service-exited 1 | unit ziti-controller"), ""},
-	})
-}
-
 func TestTargetInstallation(t *testing.T) {
 	target := func(log, command, host string) string {
 		d := newDraft(log)
