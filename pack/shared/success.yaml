@@ -276,6 +276,7 @@ signatures:
     operation: authenticate with an identity provider
     texts:
       - {text: 'authorization successful: %s', level: info, quote: client-authorized} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
+    capture: {periodic: {text: "yes"}} # with OIDC, at every token refresh
     meaning: >-
       The identity passed every required step, including any browser login. Any authentication method logs this.
 

@@ -67,6 +67,9 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 	case r.Reason == diagnosis.TooShort || r.Reason == diagnosis.OnlyWarnings:
 		a.Headline = excerptHeadline(r)
 		a.Explanation = describeHarmlessMessages(r)
+	case r.HasLimitation(diagnosis.ProcessSilent):
+		a.Headline = "A process has stopped logging, and may be hung or dead"
+		a.Explanation = "Check whether it still runs, with `systemctl status 'ziti*'`."
 	case r.HasLimitation(diagnosis.WriterIgnored):
 		a.Headline = "Not enough data: " + unfamiliarNames(r, true) + " may use OpenZiti"
 		a.Explanation = "No problems were found in the other logs."
