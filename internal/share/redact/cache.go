@@ -28,6 +28,7 @@ const (
 func (r *Redactor) clearCaches() {
 	clear(r.textCache)
 	clear(r.secretsCache)
+	clear(r.lineCache)
 	clear(r.prefixCache)
 	r.cacheGeneration++
 	r.cacheBudget = maxCacheBytes
@@ -36,10 +37,11 @@ func (r *Redactor) clearCaches() {
 // lookupCache returns the redacted form of s from m, if it is cached. A hit adds the cached replacements to the counts,
 // as if s had been redacted again.
 func (r *Redactor) lookupCache(m resultCache, s string) (string, bool) {
-	result, ok := m[s]
-	if ok {
-		r.pendingCounts = append(r.pendingCounts, result.counts...)
+	if r.current == nil {
+		return "", false
 	}
+	result, ok := m[s]
+	r.pendingCounts = append(r.pendingCounts, result.counts...)
 	return result.out, ok
 }
 
@@ -68,7 +70,7 @@ func (r *Redactor) testAndMarkSeen(s string) bool {
 // storeCache caches out in m as the result for s. since is the checkpoint taken before s was redacted. It skips texts
 // that are long or seen for the first time, and those whose redaction added a value.
 func (r *Redactor) storeCache(m resultCache, s, out string, since checkpoint) {
-	if r.plain || len(s) > maxCachedTextBytes || !r.testAndMarkSeen(s) {
+	if r.plain || r.current == nil || len(s) > maxCachedTextBytes || !r.testAndMarkSeen(s) {
 		return
 	}
 

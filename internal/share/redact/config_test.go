@@ -125,8 +125,11 @@ func TestConfig_BuiltinPatternsLeaveLearningCached(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.learnLine(&batchLine{}, `{"level":"info","msg":"apply log","index":7}`)
-	if r.learned == nil {
+	r.current = r.RewoundStream("a")
+	for _, index := range []string{"7", "8"} {
+		r.appendByShape(nil, &batchLine{}, `{"level":"info","msg":"apply log","index":`+index+`}`)
+	}
+	if len(r.lineCache) != 1 {
 		t.Error("the line bypassed the cache")
 	}
 }

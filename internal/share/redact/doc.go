@@ -13,7 +13,7 @@
 // # Files
 //
 //   - The Redactor and its settings: redact.go, mode.go, config.go.
-//   - The first pass: learn.go, entities.go, nodes.go, labels.go, known_values.go.
+//   - The first pass: entities.go, nodes.go, labels.go, known_values.go.
 //   - Aliases: alias.go, alias_table.go, restore.go.
 //   - Logs, line by line: stream.go, batch.go, line.go, line_context.go, long_lines.go, wrapped.go,
 //     envelopes.go.
@@ -26,5 +26,6 @@
 //   - Secrets: secrets.go, labeled_secrets.go, secrets_first.go, secret_commands.go, secret_variables.go, passwords.go.
 //   - Other kinds of value: private_values.go, public_values.go, names.go, addresses.go, ipv4.go, domains.go,
 //     mac_addresses.go, numbers.go, field_numbers.go, pods.go, chart_pods.go, windows_accounts.go.
-//   - Speed: cache.go, prefilter.go, keyword_filter.go, pair_set.go, lazy_regexp.go, splicer.go, ascii.go.
+//   - Speed: cache.go, line_shapes.go, prefilter.go, keyword_filter.go, pair_set.go, lazy_regexp.go, splicer.go,
+//     ascii.go.
 package redact

@@ -212,7 +212,7 @@ func (r *Redactor) lookupField(name string) *fieldInfo {
 	return field
 }
 
-// maxCachedKeys limits the caches of field names and line prefixes, which hostile input could make unique per line.
+// maxCachedKeys limits the caches of field names, which hostile input could make unique per line.
 const maxCachedKeys = 1 << 14
 
 // appendField appends v, the text of field, in redacted form. It uses the field's cache where that is faster.

@@ -13,14 +13,16 @@ const maxSeenIDs = 1 << 20
 // own, and only finishLearning reads their union, so the order of the lines does not matter.
 type idSet map[uint64]struct{}
 
+var idSeed = maphash.MakeSeed()
+
 func (s idSet) add(id string) {
 	if len(s) < maxSeenIDs {
-		s[maphash.String(lineHashSeed, id)] = struct{}{}
+		s[maphash.String(idSeed, id)] = struct{}{}
 	}
 }
 
 func (s idSet) has(id string) bool {
-	_, ok := s[maphash.String(lineHashSeed, id)]
+	_, ok := s[maphash.String(idSeed, id)]
 	return ok
 }
 

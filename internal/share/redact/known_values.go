@@ -71,6 +71,9 @@ func (r *Redactor) indexForFreeTextSearch(v *aliasEntry) {
 	}
 
 	r.knownIndex.add(lowerASCII(text))
+	if mayHoldChangingNumber(text) {
+		r.numberIndex.add(lowerASCII(text))
+	}
 	if class == Secret {
 		r.secretIndex.add(lowerASCII(text))
 	}
@@ -116,13 +119,33 @@ func (r *Redactor) redactKnownValues(s string) string {
 
 // redactIndexed replaces the whole-word occurrences in s of the values in index.
 func (r *Redactor) redactIndexed(index *valueIndex, s string) string {
+	sp := splicer{src: s}
+	for {
+		entry, from, to := r.findIndexed(index, s, sp.last)
+		if entry == nil {
+			return sp.finish()
+		}
+
+		alias := r.aliases.aliasFor(entry.class, entry.text) + r.keptSuffix(entry)
+		startsWord := byteAt(s, from-1) != '-'
+		if r.keepsPodNames && entry.class != Secret && startsWord {
+			alias += deploymentSuffix(entry.text, s[to:])
+		}
+		if entry.class == Path && s[from] == '/' { // still an absolute path
+			alias = "/" + alias
+		}
+		sp.replace(from, to, alias)
+		r.countReplacement(entry.class)
+	}
+}
+
+// findIndexed returns the first private occurrence in s[start:] of a value in index, or nil.
+func (r *Redactor) findIndexed(index *valueIndex, s string, start int) (entry *aliasEntry, from, to int) {
 	if r.learning || len(index.lengths) == 0 {
-		return s
+		return nil, 0, 0
 	}
 
-	sp := splicer{src: s}
-	low := index.lowerBuf[:0]
-	for i := 0; i+minSearchBytes <= len(s); i++ {
+	for i := start; i+minSearchBytes <= len(s); i++ {
 		c, d := lowerByte(s[i]), lowerByte(s[i+1])
 		if index.firstTwoBytes[c][d>>6]&(1<<(d&63)) == 0 {
 			continue
@@ -135,42 +158,23 @@ func (r *Redactor) redactIndexed(index *valueIndex, s string) string {
 			continue
 		}
 
-		low = low[:0]
+		low := index.lowerBuf[:0]
 		for j := i; j < min(len(s), i+lengths[0]); j++ {
 			low = append(low, lowerByte(s[j]))
 		}
+		index.lowerBuf = low
 
 		for _, n := range lengths {
-			end := i + n
-			if end > len(s) || endsInsideWord(s, end) {
+			if i+n > len(s) || endsInsideWord(s, i+n) {
 				continue
 			}
 			at, known := r.aliases.positions[string(low[:n])]
-			if !known {
-				continue
+			if known && r.isPrivateOccurrence(&r.aliases.entries[at], s, i, i+n) {
+				return &r.aliases.entries[at], i, i + n
 			}
-			entry := &r.aliases.entries[at]
-			if !r.isPrivateOccurrence(entry, s, i, end) {
-				continue
-			}
-
-			alias := r.aliases.aliasFor(entry.class, entry.text) + r.keptSuffix(entry)
-			startsWord := byteAt(s, i-1) != '-'
-			if r.keepsPodNames && entry.class != Secret && startsWord {
-				alias += deploymentSuffix(entry.text, s[end:])
-			}
-			if entry.class == Path && s[i] == '/' { // still an absolute path
-				alias = "/" + alias
-			}
-			sp.replace(i, end, alias)
-			r.countReplacement(entry.class)
-			i = end - 1
-			break
 		}
 	}
-
-	index.lowerBuf = low
-	return sp.finish()
+	return nil, 0, 0
 }
 
 // endsInsideWord reports whether s[:end], which is not empty, ends in the middle of a word of s.

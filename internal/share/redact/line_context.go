@@ -172,7 +172,6 @@ func (r *Redactor) probe(redact func(*Redactor)) []aliasEntry {
 
 	table := r.prober.aliases
 	clear(table.positions)
-	clear(r.prober.prefixCache)
 	table.entries = table.entries[:0]
 	redact(r.prober)
 	return table.entries

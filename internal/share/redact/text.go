@@ -11,7 +11,7 @@ func (r *Redactor) redactOnce(s string, depth int) string {
 	if depth > maxDepth {
 		return r.redactTooDeep(s, depth)
 	}
-	if r.current == nil || depth > maxCachedDepth {
+	if depth > maxCachedDepth {
 		return r.redactUncached(s, depth)
 	}
 

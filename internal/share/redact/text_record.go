@@ -248,17 +248,15 @@ func (r *Redactor) appendCollectorPrefix(dst []byte, s string) []byte {
 	}
 
 	between := s[from:to]
-	known, ok := r.prefixCache[between]
+	known, ok := r.lookupCache(r.prefixCache, between)
 	if !ok {
+		since := r.newCheckpoint()
 		out := r.redactPrefixLabels(r.redactUntilStable(s, 1))
 		if !strings.HasPrefix(out, s[:from]) || !strings.HasSuffix(out, s[to:]) || len(out) < from+len(s)-to {
 			return append(dst, out...)
 		}
-		known = strings.Clone(out[from : len(out)-(len(s)-to)])
-		if len(r.prefixCache) >= maxCachedKeys {
-			clear(r.prefixCache)
-		}
-		r.prefixCache[strings.Clone(between)] = known
+		known = out[from : len(out)-(len(s)-to)]
+		r.storeCache(r.prefixCache, between, known, since)
 	}
 
 	dst = append(dst, s[:from]...)

@@ -28,26 +28,35 @@ func TestLearn_AliasesIndependentOfSharedLines(t *testing.T) {
 	}
 }
 
-func TestHashIgnoringNumbers(t *testing.T) {
+func TestLineShape(t *testing.T) {
 	for _, c := range []struct {
 		a, b string
 		same bool
 	}{
-		{`{"msg":"started","time":"2026-11-22T19:32:09.475Z"}`, `{"msg":"started","time":"2026-11-22T20:01:10.1Z"}`, true},
+		{`{"msg":"started","time":"2026-11-22T19:32:09.475Z"}`, `{"msg":"started","time":"2026-11-22T20:01:10.100Z"}`, true},
 		{`Nov 22 19:32:09 box ziti[1]: x`, `Nov 22 19:33:10 box ziti[1]: x`, true},
 		{`Nov 22 19:32:09 box ziti[1]: x`, `Nov 22 19:32:09 hera ziti[1]: x`, false},
 		{`19:32:09 west 19:32:10`, `19:32:09 east 19:32:10`, false},
 		{`device 02:42:10:11:00:02`, `device 02:42:10:11:00:03`, false},
 		{`peer fd00:10:20:30::1`, `peer fd00:10:20:31::1`, false},
+		{`(7)[2026-11-22T19:32:09.475Z] INFO`, `(7)[2026-11-23T20:01:10.100Z] INFO`, true},
 		{`19:32:09`, `19:32:10`, true},
-		{`(5461)[      9.800] INFO src[tcp:100.64.0.1:37498]`, `(5461)[     10.000] INFO src[tcp:100.64.0.1:54556]`, true},
-		{`ziti[7]: [  9.800] INFO x`, `ziti[7]: [ 10.000] INFO x`, true},
+		{`(5461)[      9.800] INFO src[tcp:100.64.0.1:37498]`, `(5461)[      8.000] INFO src[tcp:100.64.0.1:54556]`, true},
+		{`ziti[7]: [  9.800] INFO x`, `ziti[7]: [  8.000] INFO x`, true},
 		{`tcp:100.64.0.1:37498`, `tcp:100.64.0.2:37498`, false},
 		{`{"user":37498}`, `{"user":54556}`, false},
 		{`a:`, `b:`, false},
 	} {
-		if got := hashIgnoringNumbers(c.a) == hashIgnoringNumbers(c.b); got != c.same {
-			t.Errorf("%s and %s: equal hashes = %v, want %v", c.a, c.b, got, c.same)
+		if got := string(appendShape(nil, c.a)) == string(appendShape(nil, c.b)); got != c.same {
+			t.Errorf("%s and %s: equal shapes = %v, want %v", c.a, c.b, got, c.same)
 		}
+	}
+}
+
+func TestLineShape_KnownValueInTheNumbers(t *testing.T) {
+	lines := []string{`password="retry 77"`, "will retry 11", "will retry 12", "will retry 13", "will retry 77"}
+	got := redactLines(t, Standard, lines)
+	if got[3] != "will retry 13" || got[4] != "will secret-1" {
+		t.Errorf("got %q", got)
 	}
 }
