@@ -2,9 +2,9 @@ package redact
 
 import (
 	"encoding/json"
+	"encoding/json/jsontext"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 )
 
 // jsonMember holds the key of a JSON object member and the member's offsets in the source text.
@@ -417,23 +417,11 @@ func decodeByteArray(s string) (string, bool) {
 		return "", false
 	}
 
-	var numbers []int
-	if json.Unmarshal([]byte(s), &numbers) != nil {
+	var decoded []byte
+	if json.Unmarshal([]byte(s), &decoded) != nil {
 		return "", false
 	}
-
-	var decoded []uint8
-	for _, n := range numbers {
-		if n < 0 || n > 255 {
-			return "", false
-		}
-		decoded = append(decoded, uint8(n))
-	}
-
-	text := string(decoded)
-	if !utf8.ValidString(text) {
-		text = strings.ToValidUTF8(text, "\uFFFD")
-	}
+	text := strings.ToValidUTF8(string(decoded), "\uFFFD")
 	return text, isPrintable(text)
 }
 
@@ -446,58 +434,19 @@ func unquoteJSON(s string) string {
 		return in
 	}
 
-	if out, ok := unescapeASCII(in); ok {
-		return out
+	// A log may have what JSON forbids.
+	s = strings.ReplaceAll(strings.ToValidUTF8(s, "\uFFFD"), "\t", `\t`)
+	out, err := jsontext.AppendUnquote(make([]byte, 0, len(in)), s)
+	if err != nil {
+		return in
 	}
-	var out string
-	if json.Unmarshal([]byte(s), &out) == nil {
-		return out
-	}
-	return in
-}
-
-// unescapeASCII is a fast path for decoding the content of a JSON string. It returns false if s has any escapes other
-// than the common ones for ASCII characters.
-func unescapeASCII(s string) (string, bool) {
-	out := make([]byte, 0, len(s))
-	for i := 0; i < len(s); i++ {
-		c := s[i]
-		if c != '\\' {
-			out = append(out, c)
-			continue
-		}
-
-		i++
-		if i == len(s) {
-			return "", false
-		}
-		c = s[i]
-		switch c {
-		case '"', '\\', '/':
-		case 'n':
-			c = '\n'
-		case 't':
-			c = '\t'
-		case 'u':
-			n, err := strconv.ParseUint(s[i+1:min(len(s), i+5)], 16, 16)
-			if err != nil || n >= utf8.RuneSelf || len(s) < i+5 {
-				return "", false
-			}
-			c = byte(n)
-			i += 4
-		default:
-			return "", false
-		}
-		out = append(out, c)
-	}
-	return string(out), utf8.Valid(out)
+	return string(out)
 }
 
 // quoteJSONLike returns s as a JSON string. It escapes <, > and & only if like, the string being replaced, does.
 func quoteJSONLike(s, like string) string {
-	var b strings.Builder
-	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(strings.Contains(like, `\u003`) || strings.Contains(like, `\u0026`))
-	_ = e.Encode(s)
-	return strings.TrimSuffix(b.String(), "\n")
+	out, _ := jsontext.AppendQuote(nil, s) // it replaces invalid UTF-8
+	escapesHTML := strings.Contains(like, `\u003`) || strings.Contains(like, `\u0026`)
+	out, _ = jsontext.AppendFormat(nil, out, jsontext.EscapeForHTML(escapesHTML), jsontext.EscapeForJS(true))
+	return string(out)
 }
