@@ -232,7 +232,8 @@ func (r *Redactor) findHexAddress(s string, from, to int, knownOnly bool) (alias
 	}
 
 	text := s[start:end]
-	if isWordByte(byteAt(s, end)) || byteAt(s, end) == '-' || !strings.ContainsAny(text, "0123456789") {
+	continuesWord := isWordByte(byteAt(s, end)) || byteAt(s, end) == '-' && strings.Count(text, ":") < 3 // or a range
+	if continuesWord || !strings.ContainsAny(text, "0123456789") {
 		return "", 0, 0
 	}
 	if addr, err := netip.ParseAddr(text); err == nil && addr.Is6() && isPlausibleIPv6(text) {

@@ -24,10 +24,12 @@ var (
 	labelPattern = newLazyRegexp(`(?:passw(?:or)?d|pass ?(?:phrase|code)|secret|token|(?:seed|recovery) phrase|` +
 		`(?:^|[^a-z]|\\[nt])(?:pin|puk|psk|t?otp|mfa|2fa|(?:api|access|shared|license|encryption)[ _-]?key))$`)
 
-	// connectorPattern matches what stands between a label and its value, and captures the colon or verb in it.
-	connectorPattern = newLazyRegexp(`(?i)^(?: (?:code|value|number))?(?:(?: (?:for|of) (?:[^:=,;\n]|:\S){1,60}?|` +
-		` \([^()]{1,40}\))?(:| ?->| (?:(?:is|was|has been) )?(?:now )?(?:set|changed|reset|updated|rotated) to:?|` +
-		` (?:is|was)(?: now| still)?:?)| ?=| of)?(?:(?:[ \t]|\\+t)+|$)`)
+	// connectorPattern matches what stands between a label and its value, and captures the colon or verb in it. If no
+	// blank follows, it also captures the start of an enclosed value.
+	connectorPattern = newLazyRegexp(`(?i)^(?: (?:code|value|number))?(?:(?: (?:for|of (?:the|user|account|admin))` +
+		`(?: (?:[^:=,;\n]|:\S){1,60}?)?| \((?:\pL+|[^()]* [^()]*)\))?(:| ?->| (?:(?:is|was|has been) )?(?:now )?` +
+		`(?:set|changed|reset|updated|rotated) to:?| (?:is|was)(?: now| still)?:?)| ?=| of)?` +
+		`(?:(?:[ \t]|\\+t)+|([\[(]|\\*['"]\w\S))`)
 
 	// valuePattern captures a value in brackets, one in typographic quotes, or the words up to the end of a clause.
 	valuePattern = newLazyRegexp(`^(?:[\[(]([^\s'"\])]{3,})[\])]|[“‘]([^”’\n]{1,200})[”’]|` +
@@ -59,7 +61,7 @@ var (
 		success successful default`)
 )
 
-const valueWord = `(?:[^\s'"\])},;\\|(\[{<]|\\+[^\s'"\\nrt])+`
+const valueWord = `(?:[^\s'"\]),;\\|(\[{}<]|\\+[^\s'"\\nrt])(?:[^\s'"\])},;\\]|\\+[^\s'"\\nrt])*`
 
 // redactLabeledSecrets replaces the values in s that follow the label of a secret in prose.
 func (r *Redactor) redactLabeledSecrets(s string) string {
@@ -113,11 +115,11 @@ func (l secretLabel) precedesCause() bool {
 
 // findLabeledValue returns the start and end of the secret in s, which follows label.
 func (r *Redactor) findLabeledValue(label secretLabel, s string) (from, to int) {
-	if m := connectorPattern.get().FindStringSubmatch(s); m != nil {
-		from, label.connector = len(m[0]), m[1]
-	} else if s[0] != '[' && s[0] != '(' {
+	connector := connectorPattern.get().FindStringSubmatch(s)
+	if connector == nil {
 		return 0, 0
 	}
+	from, label.connector = len(connector[0])-len(connector[2]), connector[1]
 
 	if start, end, isQuoted := quotedValueAt(s, from); isQuoted {
 		closesString := end == len(s) || strings.IndexByte(" ,;:)]}", s[start]) >= 0
@@ -161,8 +163,12 @@ func (r *Redactor) isStatusOrCount(label secretLabel, number, clause string) boo
 
 // cutUnquotedValue returns the secret with which the words of a clause start, or "" if they are prose.
 func (r *Redactor) cutUnquotedValue(label secretLabel, words []string) string {
-	n := r.countValueWords(words, label.connector == ":")
 	first := strings.TrimRight(words[0], ".:")
+	if coined := r.cutCoined(label, first); coined != "" {
+		return coined
+	}
+
+	n := r.countValueWords(words, label.connector == ":")
 	if n == 0 || r.isAlias(first) || strings.IndexByte("$/-%`", first[0]) >= 0 {
 		return ""
 	}
@@ -175,8 +181,6 @@ func (r *Redactor) cutUnquotedValue(label secretLabel, words []string) string {
 		return ""
 	case label.isTopic() && isBare, errorCodePattern.get().MatchString(first):
 		return ""
-	case r.isCoined(first):
-		return first
 	case label.isTopic() && (goesOn || generic.Every(words[:n], r.isLoggedWord) || hasAnySuffix(first, "ed", "ble")):
 		return ""
 	case label.isUsed() && !r.isLoggedWord(first):
@@ -189,10 +193,20 @@ func (r *Redactor) cutUnquotedValue(label secretLabel, words []string) string {
 	return value
 }
 
-// isCoined reports whether word is none that a sentence would have, such as hunter2 or blue-monday-morning.
-func (r *Redactor) isCoined(word string) bool {
-	isMixed := len(word) > 4 && strings.ContainsAny(word, "0123456789")
-	return (isMixed || strings.Count(word, "-") > 1) && !r.isProse(word) && !toolWords[word]
+// cutCoined returns the start of word if no sentence would have it, such as hunter2 or blue-monday-morning, or "".
+func (r *Redactor) cutCoined(label secretLabel, word string) string {
+	hasVerb := len(label.connector) > len(":")
+	if at := strings.IndexAny(word, ":="); at >= 0 && !hasVerb { // it may be the next field
+		word = word[:at]
+	}
+
+	isMixed := len(word) > 4 && strings.ContainsAny(word, "0123456789") && strings.Trim(word, "0123456789.:-%") != ""
+	isKnown := r.isProse(word) || toolWords[word] || stateWords[word] || onlyAliases(r, word) ||
+		r.startsWithAlias(word) || label.isTopic() && isScalar(word)
+	if !isMixed && strings.Count(word, "-") < 2 || isKnown || label.isTopic() && label.connector == "" {
+		return ""
+	}
+	return word
 }
 
 // isLoggedWord reports whether one of OpenZiti's log statements has word.
