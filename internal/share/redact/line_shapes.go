@@ -129,10 +129,16 @@ func changingNumberAt(s string, i int) (from, to int, isChanging bool) {
 		isPID := before == '[' && isWordByte(byteAt(s, i-2)) || byteAt(s, to+1) == '['
 		return i, to, isPID && digits <= len("4194304")
 	}
-	// A longer number, or one in groups, may be a code or a phone number.
-	followsWord := (before == ' ' || before == '=') && isLetter(byteAt(s, i-2))
+	return i, to, isShortCount(s, i, to)
+}
+
+// isShortCount reports whether s[from:to] stands alone after a word. A longer number, or one in groups, may be a code
+// or a phone number.
+func isShortCount(s string, from, to int) bool {
+	before, after := byteAt(s, from-1), byteAt(s, to)
+	followsWord := (before == ' ' || before == '=') && isLetter(byteAt(s, from-2))
 	isLast := !isWordByte(after) && strings.IndexByte(`\[`, after) < 0 && !isDigit(byteAt(s, to+1))
-	return i, to, followsWord && isLast && digits < minUnknownDigits && (after != '.' || byteAt(s, to+1) <= ' ')
+	return followsWord && isLast && to-from < minUnknownDigits && (after != '.' || byteAt(s, to+1) <= ' ')
 }
 
 // timeOfDayEnd returns the end of a time such as 19:32:09 or 19:32:09.475 that starts at s[from].
