@@ -127,7 +127,7 @@ func TestConfig_BuiltinPatternsLeaveLearningCached(t *testing.T) {
 	}
 	r.current = r.RewoundStream("a")
 	for _, index := range []string{"7", "8"} {
-		r.appendByShape(nil, &batchLine{}, `{"level":"info","msg":"apply log","index":`+index+`}`)
+		r.appendCachedLine(nil, &batchLine{}, `{"level":"info","msg":"apply log","index":`+index+`}`)
 	}
 	if len(r.lineCache) != 1 {
 		t.Error("the line bypassed the cache")

@@ -10,21 +10,30 @@ import (
 // The shape of a line is its text with zeros for the digits of its changingNumbers. Lines of one shape have the same
 // private values, so they share one redaction.
 
-// appendByShape appends the redacted line s. While r is learning, it may append nothing.
-func (r *Redactor) appendByShape(dst []byte, t *batchLine, s string) []byte {
+// appendCachedLine appends the redacted line s.
+func (r *Redactor) appendCachedLine(dst []byte, t *batchLine, s string) []byte {
 	needsContext := t.dependsOnPrevious() || len(t.listedSecrets) > 0 || !t.printed.isEmpty()
-	// A user's pattern, or a value such as kiosk:54321, may match only some of those numbers.
-	numbered, _, _ := r.findIndexed(&r.numberIndex, s, 0)
-	if r.plain || needsContext || r.hasUserPatterns || numbered != nil {
+	if needsContext || r.hasUserPatterns { // a user's pattern may match only some of those numbers
 		return r.appendStreamLine(dst, t, s)
 	}
+	return r.appendByShape(dst, r.lineCache, s, func() []byte { return r.appendStreamLine(dst, t, s) })
+}
+
+// appendByShape returns what appendRedacted would: dst and the redacted text s. It uses cache if it has that shape.
+func (r *Redactor) appendByShape(dst []byte, cache resultCache, s string, appendRedacted func() []byte) []byte {
+	if numbered, _, _ := r.findIndexed(&r.numberIndex, s, 0); numbered != nil || r.plain { // such as kiosk:54321
+		return appendRedacted()
+	}
+
+	begin := len(r.shapes)
+	defer func() { r.shapes = r.shapes[:begin] }()
+	r.shapes = appendShape(r.shapes, s)
+	shape := borrowString(r.shapes[begin:])
 
 	start := len(dst)
-	r.shape = appendShape(r.shape[:0], s)
-	shape := borrowString(r.shape)
-	if out, ok := r.lookupCache(r.lineCache, shape); ok {
-		if !r.learning {
-			dst = append(dst, out...)
+	if out, ok := r.lookupCache(cache, shape); ok {
+		dst = append(dst, out...)
+		if !r.learning || begin > 0 { // while learning, only an enclosing text needs the numbers
 			r.numbers = appendNumbers(r.numbers[:0], s)
 			numbers := r.numbers
 			for from, to := range changingNumbers(out) {
@@ -35,17 +44,17 @@ func (r *Redactor) appendByShape(dst []byte, t *batchLine, s string) []byte {
 	}
 
 	since := r.newCheckpoint()
-	dst = r.appendStreamLine(dst, t, s)
+	dst = appendRedacted()
 	if !r.testAndMarkSeen(shape) {
 		return dst
 	}
 
+	// If a number is missing, it is part of a private value, and the next such text has a new value.
 	out := borrowString(dst[start:])
-	// If a number is missing, it is part of a private value, and the next such line has a new value.
 	r.numbers = appendNumbers(r.numbers[:0], s)
 	n := len(r.numbers)
 	if r.numbers = appendNumbers(r.numbers, out); bytes.Equal(r.numbers[:n], r.numbers[n:]) {
-		r.storeCache(r.lineCache, shape, out, since)
+		r.storeCache(cache, shape, out, since)
 	}
 	return dst
 }
@@ -89,7 +98,7 @@ func mayHoldChangingNumber(value string) bool {
 func changingNumbers(s string) iter.Seq2[int, int] {
 	return func(yield func(from, to int) bool) {
 		for i := 0; i < len(s); i++ {
-			if !isDigit(s[i]) {
+			if !isDigit(s[i]) || i > 0 && !precedesNumber[s[i-1]] {
 				continue
 			}
 			from, to, isChanging := changingNumberAt(s, i)
@@ -101,17 +110,17 @@ func changingNumbers(s string) iter.Seq2[int, int] {
 	}
 }
 
+// precedesNumber marks the bytes after which such a number can start.
+var precedesNumber = [256]bool{' ': true, '\t': true, '"': true, '(': true, '[': true, ':': true, '=': true, 'T': true}
+
 // changingNumberAt returns the start and end of the number whose digits start at s[i], and whether it is one of those.
 func changingNumberAt(s string, i int) (from, to int, isChanging bool) {
 	before := byteAt(s, i-1)
 	to = digitsEnd(s, i)
-	if isWordByte(before) && before != 'T' || before == '.' || before == '-' {
-		return i, to, false
-	}
 
 	const date = "0000-00-00T"
 	hour := i
-	if startsWithShape(s[i:], date) && (i == 0 || before == '"' || before == ' ' || before == '[') {
+	if to-i == len("2026") && before != 'T' && before != ':' && startsWithShape(s[i:], date) {
 		hour += len(date)
 	}
 	if end, isTime := timeOfDayEnd(s, hour); isTime {
@@ -120,7 +129,7 @@ func changingNumberAt(s string, i int) (from, to int, isChanging bool) {
 
 	after, digits := byteAt(s, to), to-i
 	switch {
-	case startsWithShape(s[to:], ".000]"): // an uptime
+	case after == '.' && startsWithShape(s[to:], ".000]"): // an uptime
 		return i, to + len(".000"), before == '[' || before == ' '
 	case before == ':':
 		isPort := digits == 5 && byteAt(s, i-2) != '"'

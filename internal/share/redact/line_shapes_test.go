@@ -60,3 +60,12 @@ func TestLineShape_KnownValueInTheNumbers(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestLineShape_AddressInThePrefix(t *testing.T) {
+	const rest = ` ziti[7]: {"level":"info","msg":"started"}`
+	local := "Nov 22 19:32:09 127.0.0.1" + rest
+	got := redactLines(t, Standard, []string{local, local, local, "Nov 22 19:32:10 10.1.2.3" + rest})
+	if want := "Nov 22 19:32:10 net-1.ip-1" + rest; got[3] != want {
+		t.Errorf("got %s, want %s", got[3], want)
+	}
+}

@@ -230,36 +230,12 @@ func (r *Redactor) appendLogfmt(dst []byte, s string) ([]byte, bool) {
 }
 
 // appendCollectorPrefix appends the redacted prefix that a log collector added to a record, such as a time, host and
-// program. The part between the timestamps rarely changes and is cached.
+// program.
 func (r *Redactor) appendCollectorPrefix(dst []byte, s string) []byte {
-	const times = "0123456789-:.+TZ <>"
-	from := len(s) - len(strings.TrimLeft(s, times))
-	month := strings.Index("JanFebMarAprMayJunJulAugSepOctNovDec", s[from:min(len(s), from+3)])
-	if len(s) > from+3 && month >= 0 && month%3 == 0 {
-		from += 3
-		from += len(s[from:]) - len(strings.TrimLeft(s[from:], times))
+	if s == "" {
+		return dst
 	}
-	to := from + len(strings.TrimRight(s[from:], times))
-	if from == to {
-		return append(dst, s...)
-	}
-	for to < len(s) && isHostByte(s[to-1]) && isHostByte(s[to]) { // the number in ctrl-2 is not a time
-		to++
-	}
-
-	between := s[from:to]
-	known, ok := r.lookupCache(r.prefixCache, between)
-	if !ok {
-		since := r.newCheckpoint()
-		out := r.redactPrefixLabels(r.redactUntilStable(s, 1))
-		if !strings.HasPrefix(out, s[:from]) || !strings.HasSuffix(out, s[to:]) || len(out) < from+len(s)-to {
-			return append(dst, out...)
-		}
-		known = out[from : len(out)-(len(s)-to)]
-		r.storeCache(r.prefixCache, between, known, since)
-	}
-
-	dst = append(dst, s[:from]...)
-	dst = append(dst, known...)
-	return append(dst, s[to:]...)
+	return r.appendByShape(dst, r.prefixCache, s, func() []byte {
+		return append(dst, r.redactPrefixLabels(r.redactUntilStable(s, 1))...)
+	})
 }
