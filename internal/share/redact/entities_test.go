@@ -1,6 +1,7 @@
 package redact
 
 import (
+	"strings"
 	"testing"
 
 	"zlog/internal/data/diagnosis"
@@ -26,5 +27,18 @@ func TestDeclareEntities(t *testing.T) {
 		if got := r.RedactKnown(text); got != want {
 			t.Errorf("%v: got %q, want %q", mode, got, want)
 		}
+	}
+}
+
+func TestWordNames_AreReplacedWhereALogMarksThem(t *testing.T) {
+	got := redactLines(t, Standard, []string{
+		failedRecord + `"serviceName":"storage"}`, "no storage left for x[storage] or /etc/storage.json",
+		"registered DNS entry storage.ziti -> 127.0.0.1",
+	})
+	if want := "no storage left for x[service-1] or /etc/service-1.json"; got[1] != want {
+		t.Errorf("got %s, want %s", got[1], want)
+	}
+	if strings.Contains(got[2], "storage") {
+		t.Errorf("got %s", got[2])
 	}
 }

@@ -29,15 +29,20 @@ func (r *Redactor) findWordName(text string) *aliasEntry {
 	return v
 }
 
-// markedNamePattern captures what a log marks as a name: ER[backup], conn[1.2](backup) and an identity's backup.json.
-var markedNamePattern = newLazyRegexp(`\w\[(\w+)\]|\]\((\w+)\)|[/\\ ](\w+)\.json\b`)
+// markedNamePattern captures what a log marks as a name: ER[backup], conn[1.2](backup), an identity's backup.json,
+// and a service's backup.ziti.
+var markedNamePattern = newLazyRegexp(`\w\[(\w+)\]|\]\((\w+)\)|(?:^|[/\\ ":])(\w+)\.(?:json|jwt|ziti)\b`)
 
 // redactMarkedWordNames replaces such names in s, a text from the logs, where it marks them.
 func (r *Redactor) redactMarkedWordNames(s string) string {
-	if !r.hasWordNames || r.learning || !strings.Contains(s, "]") && !strings.Contains(s, ".json") {
+	if !r.hasWordNames || r.learning || !mayMarkName(s) {
 		return s
 	}
 	return r.replaceMatches(s, markedNamePattern, r.redactWordName)
+}
+
+func mayMarkName(s string) bool {
+	return strings.Contains(s, "]") || strings.Contains(s, ".j") || strings.Contains(s, ".ziti")
 }
 
 // redactWordName returns the alias of s if all of it is such a name, and otherwise s.
