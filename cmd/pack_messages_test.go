@@ -22,7 +22,7 @@ var sharedWords = []string{
 	// A narrower pattern needs them to find a label, a value or an error in the same field.
 	"connection handler error", "connection handler error for", "error performing cluster.", "unable to dial",
 	"unexpected fault address", "unable to create share", "unable to create private access",
-	"Migrated", "datastore from",
+	"Migrated", "datastore from", "Main process exited, code=exited, status=",
 }
 
 // spelledMessages returns the literal message texts of each signature, without quotes. It leaves out known bugs, which

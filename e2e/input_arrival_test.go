@@ -16,6 +16,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/bmatcuk/doublestar/v4"
+
 	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
@@ -25,7 +27,7 @@ import (
 
 var (
 	arrivalSeed = flag.Uint64("arrival-seed", 1, "seed for TestInput_SameAnswerHoweverLinesArrive")
-	arrivalLogs = flag.String("arrival-logs", "testdata/[lnt]*/*", "its directories of logs, as a glob")
+	arrivalLogs = flag.String("arrival-logs", "testdata/{logs,networks,tunnelers}/*", "its directories of logs, as a glob")
 )
 
 // A wholeLog is the log of one node, with the time of the record that each line belongs to.
@@ -174,7 +176,7 @@ func describeIncidents(r *diagnosis.Result, names bool) string {
 func TestInput_SameAnswerHoweverLinesArrive(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustive(t)
-	dirs, _ := filepath.Glob(*arrivalLogs)
+	dirs, _ := doublestar.FilepathGlob(*arrivalLogs)
 	if len(dirs) == 0 {
 		t.Fatalf("no logs in %s", *arrivalLogs)
 	}

@@ -130,7 +130,7 @@ signatures:
 			"github.com/openziti/sdk-golang/ziti.Dial()"), 0},
 		"an SDK's error":    {inJournal("shop", `time="TIME" level=error msg="service db has no terminators"`), 0},
 		"a hosting SDK":     {inJournal("shop", `time="TIME" level=error msg="service access lost, closing service listener"`), 0},
-		"a custom unit":     {inJournal("edge", infoLine) + inJournal("systemd", "edge.service: Failed.\nmail.service: Failed."), 1},
+		"a custom unit":     {inJournal("edge", infoLine) + inJournal("systemd", "edge.service: Failed.\nmail.service: Succeeded."), 1},
 		"the kernel":        {inJournal("kernel", "Out of memory: Killed process 71 (ziti)\neth0: link up"), 1},
 		"a user's rule":     {inJournal("vault", "TIME [ERROR] core: vault is sealed\nTIME [ERROR] core: no seal"), 1},
 		"an untagged paste": {"2026/03/04 09:00:01 dial failed: connection refused\n", 0},

@@ -71,7 +71,7 @@ func TestUnits_AnyNameGivesTheAnswerOfThePackagedUnit(t *testing.T) {
 	t.Parallel()
 	const midway = "00:00 host-runs works, 09:59 works, "
 	for name, entries := range map[string]string{
-		"killed after its start":  "00:00 host-runs starts boots, 09:30 works, 10:00 killed, 30:00 host-runs",
+		"killed after its start":  "00:00 host-runs starts boots, 09:59 works, 10:00 killed, 30:00 host-runs",
 		"killed midway":           midway + "10:00 killed, 30:00 host-runs",
 		"killed and restarted":    "00:00 host-runs works, 10:00 killed, 10:03 again starts boots, 40:00 works",
 		"stopped and then absent": midway + "10:00 stops quits halts starts missing, 10:03 again starts missing",
@@ -119,6 +119,7 @@ func TestUnits_OtherUnitIsNoProblemButCanBeSearched(t *testing.T) {
 	works := unitJournal("", "", "00:00 host-runs works, 10:00 works, 30:00 works")
 	idles := unitJournal("", "", "00:00 host-runs works, 10:00 works, 59:00 host-runs")
 	for _, c := range []struct{ router, unit, entries string }{
+		{unitJournal("", "", "00:00 host-runs works, 09:30 works, 59:00 host-runs"), "billing", loop},
 		{works, "ziti-backup", job}, {works, "ziti-sync", loop}, {works, "billing", loop},
 		{idles, "ziti-sync", job}, {idles, "billing", job}, {idles, "nginx", loop},
 		{unitJournal("ziti-router", "OpenZiti Router", "00:00 starts boots") + idles, "ziti-sync", loop},
@@ -152,6 +153,27 @@ func TestUnits_KillGoesByTheControlGroup(t *testing.T) {
 	}
 }
 
+func TestUnits_FailureInSyslogBesideALogFile(t *testing.T) {
+	t.Parallel()
+	const kill = "2026-11-22T09:12:00+0000 gw kernel: oom-kill:task_memcg=/user.slice/session-3.scope,task=ziti,pid=5000,uid=0\n" +
+		"2026-11-22T09:12:00+0000 gw kernel: Out of memory: Killed process 5000 (ziti) total-vm:1329908kB\n"
+	const cron = "2026-11-22T09:00:00+0000 gw CRON[77]: (root) CMD (true)\n"
+	for name, c := range map[string]struct {
+		syslog     string
+		lastMinute int
+		want       string
+	}{
+		"a router in a shell":  {kill, 10, "^✘.*OOM"},
+		"a user's command":     {kill, 30, "^✔"},
+		"a unit of the site's": {unitJournal("ziti-gw", "Gateway", "12:00 killed"), 10, "^✘.*SIGKILL"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			log := regexp.MustCompile(`(?m)^\S+ gw \S+ `).ReplaceAllString(routerLines(0, c.lastMinute), "")
+			zlogtest.CheckText(t, answerToFiles(t, map[string]string{"syslog": cron + c.syslog, "router.log": log}), c.want, "")
+		})
+	}
+}
+
 func TestUnits_BareLinesOfOtherUnit(t *testing.T) {
 	t.Parallel()
 	bare := func(journal string) string {
@@ -171,6 +193,7 @@ func TestUnits_PodOfOtherApplication(t *testing.T) {
 	const event = "shop   2m   Warning   Failed   pod/billing-0   Back-off pulling image \"billing:9\"\n"
 	for name, c := range map[string]struct{ output, log, want, not string }{
 		"beside OpenZiti's":       {own + row, "gw.log", "", "pull"},
+		"in the same namespace":   {own + strings.Replace(row, "shop", "ziti", 1), "gw.log", "pull", ""},
 		"its event":               {own + event, "gw.log", "", "pull"},
 		"it may be OpenZiti's":    {row, "gw.log", "pull", ""},
 		"a log is named after it": {own + row, "billing-0.log", "pull", ""},

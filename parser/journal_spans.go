@@ -1,6 +1,7 @@
 package parser
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 
@@ -13,6 +14,7 @@ import (
 type journalSpan struct {
 	origin      Origin
 	first, last timestamp
+	woke        timestamp
 	lastLine    int
 	hasSystemd  bool
 	restored    diagnosis.Journal // from LiveReader.Resume
@@ -62,6 +64,9 @@ func (a *recordAssembler) noteJournalLine(w *unwrappedLine, k wrapperKind) {
 		span.first = w.at
 	}
 	span.last, span.lastLine = w.at, a.source.Lines
+	if bytes.HasPrefix(w.ident, []byte("systemd-sleep")) {
+		span.woke = w.at
+	}
 	if !span.hasSystemd {
 		tag, pid := splitIdent(w.ident, k)
 		span.hasSystemd = string(tag) == "systemd" && (len(pid) == 0 || string(pid) == "1") // not a user's manager
@@ -77,6 +82,9 @@ func (a *recordAssembler) summarizeJournals() (all []diagnosis.Journal) {
 			first, _ := a.timeInJournal(origin, span.first, 0)
 			last, isLocal := a.timeInJournal(origin, span.last, span.lastLine)
 			j.First, j.Last, j.IsLocal = cmp.Or(j.First, first.time()), last.time(), isLocal
+			if span.woke.clock != event.ClockNone {
+				j.Woke = j.Last.Add(-span.last.since(span.woke))
+			}
 		}
 		all = append(all, j)
 	}

@@ -68,8 +68,8 @@ declared:
 cluster-history:
   logs:
     ctrl1: [07:00 controller-starts ctrl1, 09:00..09:02 controller-disk-full, 09:02:30 controller-port-in-use]
-  with: [disk-full ongoing 09:00-, port-in-use unknown 09:02:30-]
-  without: [disk-full ongoing 09:00-, '> port-in-use unknown 09:02:30-']
+  with: [disk-full ongoing 09:00-, port-in-use ongoing 09:02:30-]
+  without: [disk-full ongoing 09:00-, '> port-in-use ongoing 09:02:30-']
 
 # A router's disk fills up as the cluster loses quorum.
 names-own-cause:
@@ -195,8 +195,8 @@ exits-for-outage:
       - 09:00 router-disconnected er1
       - 09:01..09:31 circuit-fails wiki
     er1: [09:30 router-starts-alone er1 7, 09:30:30 router-finds-no-controller er1, 09:30:33 router-starts-alone er1 8]
-  with: [dial-egress-offline ongoing 09:00-, '> service-ended-with-error over 09:30:30-09:30:33']
-  without: [dial-egress-offline ongoing 09:00-, service-ended-with-error over 09:30:30-09:30:33]
+  with: [dial-egress-offline ongoing 09:00-, '> service-ended-with-error unknown 09:30:30-']
+  without: [dial-egress-offline ongoing 09:00-, service-ended-with-error unknown 09:30:30-]
 
 same-handshake:
   logs:
@@ -227,7 +227,7 @@ cannot-come-back/repaired:
   without:
     - router-cannot-reach-controller ongoing 10:00:01-
     - dial-router-disconnected over 09:00-10:05
-    - '> router-side-no-controller-at-start ongoing 10:00:30-'
+    - '> router-side-no-controller-at-start over 10:00:30-10:05'
 
 error-opens-log:
   logs:

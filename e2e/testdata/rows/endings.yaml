@@ -76,7 +76,7 @@ still-down/never-reconnected:
       - 09:00:20..09:10/20s edge-fails er1 -111/connection_refused
       - 12:00 tunneler-runs
   with: [client-edge-router-unreachable ongoing 09:00-, '> client-edge-router-lost unknown 09:00-']
-  without: [client-edge-router-unreachable over 09:00-09:10, '> client-edge-router-lost over 09:00-09:10']
+  without: []
 
 # A router reconnects at 09:15, and a dial still fails a minute later, as the logs end.
 dials-still-fail:

@@ -52,6 +52,7 @@ type Journal struct {
 	File  string    `json:"file,omitempty"`
 	First time.Time `json:"first"`
 	Last  time.Time `json:"last"`
+	Woke  time.Time `json:"woke,omitzero"` // the last line about a suspend
 	// IsLocal is set if the times are the host's local ones, and no record shows how its own clock differs.
 	IsLocal    bool `json:"local,omitempty"`
 	HasSystemd bool `json:"systemd,omitempty"`

@@ -42,10 +42,12 @@ func (c *Collector) applyPodStates() {
 }
 
 // otherPods returns the pods of other applications. Nothing about such a pod suggests OpenZiti, and no log is named
-// after it. Unless it is well known, the input must also show OpenZiti's pods, since those may have any name.
+// after it. Unless it is well known, the input must show OpenZiti's pods in other namespaces, since they may have any
+// name.
 func (c *Collector) otherPods() map[string]bool {
 	isOwn, isForeign := map[string]bool{}, map[string]bool{}
-	hasRecords, showsOwnPod := false, false
+	namespaceOf, hasOwnPod := map[string]string{}, map[string]bool{}
+	hasRecords := false
 	for _, st := range c.order {
 		if st.Pieces[0].Records > 0 {
 			hasRecords = true
@@ -55,7 +57,10 @@ func (c *Collector) otherPods() map[string]bool {
 	for i := range c.sources {
 		for _, pod := range c.sources[i].Pods {
 			isOwn[pod.Pod] = isOwn[pod.Pod] || pod.IsOpenZiti || isOwn[cmp.Or(diagnosis.DeploymentOf(pod.Pod), pod.Pod)]
-			showsOwnPod = showsOwnPod || isOwn[pod.Pod] && pod.Pod != ""
+			namespaceOf[pod.Pod] = cmp.Or(pod.Namespace, namespaceOf[pod.Pod])
+			if isOwn[pod.Pod] && pod.Pod != "" {
+				hasOwnPod[pod.Namespace] = true
+			}
 			if _, isKnown := isForeign[pod.Pod]; !isKnown || pod.HasImage {
 				isForeign[pod.Pod] = pod.IsForeign
 			}
@@ -63,7 +68,8 @@ func (c *Collector) otherPods() map[string]bool {
 	}
 
 	for name, isWellKnown := range isForeign {
-		isForeign[name] = name != "" && !isOwn[name] && (showsOwnPod || isWellKnown && hasRecords)
+		isApart := len(hasOwnPod) > 0 && namespaceOf[name] != "" && !hasOwnPod[namespaceOf[name]]
+		isForeign[name] = name != "" && !isOwn[name] && (isApart || isWellKnown && (hasRecords || len(hasOwnPod) > 0))
 	}
 	return isForeign
 }

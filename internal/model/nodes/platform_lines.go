@@ -76,11 +76,14 @@ func (a *assigner) keep(n *Node) {
 func placeOf(st *intake.Stream) string { return cmp.Or(st.Log().Host, "\x00"+st.Log().File) }
 
 // isNode reports whether the lines about a workload that is no known node's make one. A routine restart of a silent
-// program beside another does not, and a host may have a unit whose condition keeps it from running. A job that is
-// named after OpenZiti makes a node only if the input has nothing else.
+// program beside another does not, and a host may have a unit whose condition keeps it from running. A unit that is
+// only named after OpenZiti makes a node if its host has no other, and a job if the input has nothing else.
 func (a *assigner) isNode(n *Node) bool {
-	if w := n.workload(); w.Tie < diagnosis.RunsZiti {
+	switch w := n.workload(); w.Tie {
+	case diagnosis.Untied:
 		return len(a.byPlace) == 0 && !w.IsOtherUnit()
+	case diagnosis.MayRunZiti:
+		return len(a.byPlace) == 0 || len(a.byPlace[placeOf(n.Streams[0])]) == 0 && len(failuresIn(n.Streams)) > 0
 	}
 	isSkip := func(m *event.Match) bool { return m.Capture(capture.UnitSkipped) != "" }
 	isBesideOther := slices.ContainsFunc(a.byPlace[placeOf(n.Streams[0])], (*Node).HasRecords)
@@ -100,6 +103,9 @@ func (a *assigner) assignWorkload(n *Node) (isEmpty bool) {
 		return owner != nil
 	}
 
+	if !isNear { // no process ID tells a user's command from a node that was started in a shell
+		w.Tie = max(w.Tie, diagnosis.MayRunZiti)
+	}
 	n.Streams = slices.DeleteFunc(n.Streams, func(st *intake.Stream) bool {
 		byOwner := map[*Node][]*event.Match{}
 		for _, m := range st.Matches {
@@ -131,7 +137,7 @@ func (a *assigner) candidatesFor(w diagnosis.Workload, st *intake.Stream) (found
 	if found = generic.Filter(others, func(p *Node) bool { return p.isNamedIn(host) }); len(found) > 0 {
 		return found, true
 	}
-	if w.Tie < diagnosis.RunsZiti && host != "" {
+	if w.Tie == diagnosis.Untied && !w.IsTask && host != "" {
 		return nil, false
 	}
 	return others, false
@@ -202,7 +208,7 @@ func (a *assigner) likeliest(candidates []*Node, failures []*event.Match, tie di
 	needed := fallsSilent
 	if tie == diagnosis.Untied {
 		needed = endsThere
-	} else if isNear || len(a.processes) == 1 {
+	} else if isNear || len(a.processes) == 1 && tie >= diagnosis.RunsZiti {
 		needed = isOpen
 	}
 

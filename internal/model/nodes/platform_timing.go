@@ -18,8 +18,8 @@ const (
 	contradicts agreement = iota // it logs on through an exit without a startup, or had shut down before a kill
 	isOpen                       // it shows nothing either way
 	fallsSilent                  // its last record comes within ten minutes before the failure
-	endsThere                    // or within one, and is a shutdown or its journal goes on
 	restarts                     // it starts again just afterward
+	endsThere                    // its last record comes with the failure, and is a shutdown or its journal goes on
 	reportsIt                    // its own unit's lines have that exit too
 )
 
@@ -87,14 +87,12 @@ func (a *activity) agreementAt(m *event.Match) agreement {
 		return reportsIt
 	case m.LoggedAt.IsZero() || a.last.IsZero() || isDated != event.HasDate(a.last) || at.Before(a.first):
 		return isOpen
+	case silence.Abs() <= event.Simultaneous && (endsStopped || a.watchedUntil.Sub(at) >= event.Related):
+		return endsThere
 	case blocked == 0 && start.Sub(at) <= maxRestart:
 		return restarts
-	case endsStopped && silence.Abs() <= event.Simultaneous:
-		return endsThere
 	case endsStopped && silence > 0 && m.Capture(capture.Killed) != "":
 		return contradicts
-	case silence > -event.Simultaneous && silence <= event.Nearby && a.watchedUntil.Sub(at) >= event.Related:
-		return endsThere
 	case silence > -event.Simultaneous && silence <= event.Related:
 		return fallsSilent
 	case blocked > 0:

@@ -7,9 +7,9 @@ import (
 	"zlog/internal/model/subject"
 )
 
-// A process has stayed up once it has run for minStableRun, and for stableFactor times as long as any in the loop before
-// it. The kubelet resets its back-off after the same ten minutes (pkg/kubelet/kubelet.go). Another crash may well follow
-// a run of maxLoopRun, but it is no current outage.
+// A process has stayed up once it has run for minStableRun, and for stableFactor times as long as any in the loop
+// before it. The kubelet resets its back-off after the same ten minutes (pkg/kubelet/kubelet.go). Another crash may
+// well follow a run of maxLoopRun, but it is no current outage.
 const (
 	minStableRun = 10 * time.Minute
 	stableFactor = 2
@@ -42,6 +42,11 @@ func (l *Lifetime) Condition(hasWorked bool) subject.Condition {
 		return subject.Working
 	}
 	return subject.Unknown
+}
+
+// IsEndedByRun reports whether the failure of a process is over if the next one did some work and ran for so long.
+func (l *Lifetime) IsEndedByRun(run time.Duration) bool {
+	return l.Loop == nil || JudgeRun(run, l.Loop.longestRun) == subject.Working
 }
 
 // hasOutlived reports whether a process ends a loop, by staying up or by getting past the fault behind it.

@@ -1,11 +1,13 @@
 package restarts
 
 import (
+	"cmp"
 	"slices"
 	"sync"
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/fact"
@@ -32,8 +34,27 @@ func SetRecords(set *nodes.Set, served func(node string) []time.Time) {
 				signs = append(signs, subject.Fails(exit, n.Name+" exited abnormally"))
 			}
 		}
-		n.Process = subject.NewRecord(signs...)
+		n.Process = subject.NewRecord(append(signs, signsElsewhere(set, n)...)...)
 	}
+}
+
+// signsElsewhere returns what the controllers show about a router whose own log ends with an exit. Only a running
+// router opens a control channel.
+func signsElsewhere(set *nodes.Set, n *nodes.Node) (signs []subject.Sign) {
+	last := n.LastLifetime()
+	if last == nil || last.CrashLine() == nil || n.Kind() == diagnosis.Controller {
+		return nil
+	}
+
+	for _, controller := range set.Nodes {
+		for _, s := range controller.Connections.After(last.CrashLine().LastAt.Add(event.Simultaneous)) {
+			isOpened := s.Kind == diagnosis.ControlChannel && s.State == connection.Up && s.Peer == n.Name
+			if isOpened && last.IsEndedByRun(cmp.Or(s.Until, controller.Last).Sub(s.Time)) {
+				signs = append(signs, subject.Works(s.SuccessLine(controller.Name), n.Name+" worked again"))
+			}
+		}
+	}
+	return signs
 }
 
 // addStartFacts adds the facts about a process whose start is a sign.
@@ -69,7 +90,8 @@ func (n workOf) signOfStart(l *process.Lifetime) (subject.Sign, bool) {
 	if first := n.MatchesBetween(l.From, start.At); len(first) > 0 && first[0].Level == event.LevelUnknown {
 		sign.At = start.At // the lifetime begins with a supervisor's lines, such as a refusal to start it
 	}
-	if slices.ContainsFunc(n.MatchesBetween(l.From.Add(-event.Related), l.From), continuesPodLoop) && l == n.LastLifetime() {
+	justBefore := n.MatchesBetween(l.From.Add(-event.Related), l.From)
+	if l == n.LastLifetime() && slices.ContainsFunc(justBefore, continuesPodLoop) {
 		sign.Condition = subject.Failing
 	}
 

@@ -26,7 +26,8 @@ type Service struct {
 // service is about its dials.
 func Dialed(hist *history.History) dial.WorksFunc {
 	return func(service string, clients []string) bool {
-		return Of(hist, Service{Name: service, Clients: clients, NeedsDial: true}, time.Time{}).Condition == subject.Working
+		dials := Service{Name: service, Clients: clients, NeedsDial: true}
+		return Of(hist, dials, time.Time{}).Condition == subject.Working
 	}
 }
 

@@ -19,7 +19,7 @@ const minMissedLines = 5
 
 // silentProcessLimitations returns a limitation for each process that stopped logging even the lines that its own
 // timers cause, while the journal of its host goes on. An idle process still logs those.
-func silentProcessLimitations(all []*nodes.Node) (limits []diagnosis.Limitation) {
+func silentProcessLimitations(all []*nodes.Node, sources []diagnosis.Source) (limits []diagnosis.Limitation) {
 	for _, n := range all {
 		run := n.LastLifetime()
 		if run == nil || run.Ended.State != "" || !n.WatchedUntil.After(n.Last) {
@@ -28,7 +28,8 @@ func silentProcessLimitations(all []*nodes.Node) (limits []diagnosis.Limitation)
 
 		// A timer that ended before the other lines did was turned off, as is that of a disabled identity.
 		last, period := lastPeriodicLine(n.MatchesBetween(run.From, n.Last))
-		if period == 0 || n.Last.Sub(last) > period+event.Nearby || n.WatchedUntil.Sub(n.Last) < minMissedLines*period {
+		silence := n.WatchedUntil.Sub(event.Later(n.Last, lastWaking(n, sources)))
+		if period == 0 || n.Last.Sub(last) > period+event.Nearby || silence < minMissedLines*period {
 			continue
 		}
 		limits = append(limits, diagnosis.Limitation{
@@ -39,6 +40,18 @@ func silentProcessLimitations(all []*nodes.Node) (limits []diagnosis.Limitation)
 		})
 	}
 	return limits
+}
+
+// lastWaking returns when the host of a node last woke from a suspend, in which no timer fires, or the zero time.
+func lastWaking(n *nodes.Node, sources []diagnosis.Source) (at time.Time) {
+	for i := range sources {
+		for _, j := range sources[i].Journals {
+			if j.Host == n.Streams[0].Log().Host {
+				at = event.Later(at, j.Woke)
+			}
+		}
+	}
+	return at
 }
 
 // lastPeriodicLine returns the time of the last periodic line, and the period that it announces or that the lines

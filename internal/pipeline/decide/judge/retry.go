@@ -153,7 +153,8 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 			slices.SortFunc(successes, time.Time.Compare)
 		}
 		if p.everyStart {
-			successes = slices.SortedFunc(slices.Values(slices.Concat(successes, j.goodStartsBetween(lines))), time.Time.Compare)
+			successes = slices.Concat(successes, j.goodStartsBetween(lines))
+			slices.SortFunc(successes, time.Time.Compare)
 		}
 		if p.Once && p.IsAPI {
 			successes = j.withoutEarlySuccesses(p.success, successes, lines)

@@ -17,7 +17,8 @@ func (n *network) isStillDown(f *finding.Failure) bool {
 	if f.LastOccurrence().Status != diagnosis.Resolved {
 		return f.Of.Process.Condition == subject.Failing
 	}
-	return !f.Own && f.Layer == diagnosis.ControlLayer && slices.ContainsFunc(f.Observers.Names(), n.hasLostControlChannel)
+	return !f.Own && f.Layer == diagnosis.ControlLayer &&
+		slices.ContainsFunc(f.Observers.Names(), n.hasLostControlChannel)
 }
 
 // hasLostControlChannel reports whether a control channel of a node is down at the end of the logs.

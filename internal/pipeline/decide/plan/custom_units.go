@@ -1,11 +1,23 @@
 package plan
 
-import "zlog/internal/model/history"
+import (
+	"slices"
+	"strings"
 
-// detectUnits records the systemd unit of each node whose journal shows exactly one.
+	"zlog/internal/base/generic"
+	"zlog/internal/model/history"
+)
+
+// detectUnits records the systemd unit of each node whose journal shows one. Of several, that of its last exit counts.
 func (a *stepAdapter) detectUnits(history *history.History) {
 	for _, n := range history.Nodes {
-		if units := n.Units(); len(units) == 1 {
+		units := n.Units()
+		for _, l := range slices.Backward(n.Lifetimes) {
+			if len(units) > 1 && l.ExitReport != nil {
+				units = generic.Filter(units, func(u string) bool { return strings.Contains(l.ExitReport.Text, u+".service") })
+			}
+		}
+		if len(units) == 1 {
 			a.installations[n.Name] = a.installations[n.Name].WithUnit(units[0], n.Kind())
 		}
 	}
