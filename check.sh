@@ -22,7 +22,7 @@ axe=axe-core@4.14.2
 ruff=0.16.9
 victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.5
 
-source_steps=(format modules vet lint python lab rules leaks agree aftermath membership connections collected)
+source_steps=(format modules vet lint python lab rules leaks agree aftermath stories membership connections collected)
 release_steps=(stores kubernetes logql metrics page cross bench vulnerabilities)
 # No other step may run beside these. The first fills every core, and the others write to the checkout or copy it.
 lone_steps=(race package reproducible)
@@ -128,6 +128,9 @@ do_leaks() { run_lab every-leak --seed 1 --sample 20; }
 
 # Continues a seeded sample of broken logs through repairs and futile attempts. No futile attempt may pass as a repair.
 do_aftermath() { run_lab aftermath --seed 1 --sample 12 --writes 50000 --max-failing 0.1; }
+
+# Tells a seeded sample of stories with a known end. No view may reassure, alarm, contradict another or blame a node.
+do_stories() { run_lab stories --seed 1 --sample 12 --only '^(process|connection)' --max-failing 0; }
 
 # Scores the answers about cluster commands. Three of the 167 inputs are known to miss their patterns.
 do_membership() { run_lab membership --max-failing 0.018; }
