@@ -51,7 +51,7 @@ func formatHistory(s *history.History) string {
 	var b strings.Builder
 	for _, n := range s.Nodes {
 		for _, r := range n.Lifetimes {
-			fmt.Fprintf(&b, "run %s %s-%s %s\n", n.Name, r.From.Format("15:04:05"), r.To.Format("15:04:05"), r.Exit)
+			fmt.Fprintf(&b, "run %s %s-%s %s\n", n.Name, r.From().Format("15:04:05"), r.To().Format("15:04:05"), r.Exit())
 		}
 	}
 	for _, f := range s.Facts {

@@ -122,6 +122,7 @@ func TestUnits_OtherUnitIsNoProblemButCanBeSearched(t *testing.T) {
 		{unitJournal("", "", "00:00 host-runs works, 09:30 works, 59:00 host-runs"), "billing", loop},
 		{works, "ziti-backup", job}, {works, "ziti-sync", loop}, {works, "billing", loop},
 		{idles, "ziti-sync", job}, {idles, "billing", job}, {idles, "nginx", loop},
+		{unitJournal("", "", "00:00 host-runs works, 05:00 works, 59:00 host-runs"), "ziti-sync", loop},
 		{unitJournal("ziti-router", "OpenZiti Router", "00:00 starts boots") + idles, "ziti-sync", loop},
 	} {
 		router := strings.ReplaceAll(c.router, "[800]", "[801]")

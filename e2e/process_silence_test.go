@@ -48,6 +48,7 @@ func TestSilence_MissedPeriodicLinesRuleOutAnAllClear(t *testing.T) {
 		"a router's renewals":         {at(renewal, 0, 5, 10, 15), 300, true},
 		"regular dials":               {at(dial, 0, 5, 10, 15), 300, false},
 		"the timer had ended before":  {at(refresh, 0) + at(dial, 60), 300, false},
+		"its host slept":              {at(refresh, 0, 20) + at("systemd-sleep[9]: System returned from sleep state.", 295), 300, false},
 		"it was stopped":              {at(refresh, 0, 20) + at(stop, 21), 300, false},
 	} {
 		t.Run(name, func(t *testing.T) {

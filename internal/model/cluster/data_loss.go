@@ -63,7 +63,7 @@ func (raft *Raft) gaveUpOwnCluster(n *nodes.Node, blank *event.Match) bool {
 func startsBlank(n *nodes.Node, m *event.Match) bool {
 	if raftlog.StoresEmptyList(m) {
 		l := n.LifetimeAt(m.At)
-		return l != nil && l.Start != nil && l.Blank == nil
+		return l != nil && l.Start() != nil && l.Blank() == nil
 	}
 	return m.Effect == effect.Blank
 }
@@ -82,14 +82,14 @@ func exitWithState(n *nodes.Node, before, blank *event.Match) *event.Match {
 	if i < 1 || !isDated || n.AppliedIndexAt(blank.At) <= maxBootstrapIndex || !appliedBetween(n, since, blank.At) {
 		return nil
 	}
-	return cmp.Or(n.Lifetimes[i-1].End, n.Lifetimes[i-1].Ended.Line)
+	return cmp.Or(n.Lifetimes[i-1].End(), n.Lifetimes[i-1].Ended().Line)
 }
 
 // previousExitInGap reports whether the exit before the process that ran at the given time is missing from the log. If
 // so, the two may be unrelated processes.
 func previousExitInGap(n *nodes.Node, at time.Time) bool {
 	i := n.LifetimeIndexAt(at)
-	return i > 0 && n.Lifetimes[i-1].Exit == process.ExitInGap
+	return i > 0 && n.Lifetimes[i-1].Exit() == process.ExitInGap
 }
 
 // addRollbackFact adds the fact rolled-back: a node's Raft log ends before an entry that it had already applied, so its
@@ -114,8 +114,8 @@ func (raft *Raft) addRollbackFact(n *nodes.Node) {
 func lastRestartBefore(n *nodes.Node, at time.Time) *event.Match {
 	var start *event.Match
 	for i, lifetime := range n.Lifetimes {
-		if i > 0 && lifetime.Start != nil && lifetime.Start.At.Before(at) {
-			start = lifetime.Start
+		if i > 0 && lifetime.Start() != nil && lifetime.Start().At.Before(at) {
+			start = lifetime.Start()
 		}
 	}
 	return start

@@ -58,7 +58,7 @@ func (raft *Raft) addLeadershipFacts() {
 		if n := raft.set.Node(before.Node); n != nil {
 			run = n.LifetimeAt(before.To)
 		}
-		restarted := run != nil && run.Exit == process.ExitClean && run.To.Before(tenure.From.Add(time.Second))
+		restarted := run != nil && run.Exit() == process.ExitClean && run.To().Before(tenure.From.Add(time.Second))
 		switch {
 		case tenure.Transferred:
 			raft.set.AddFact(fact.LeaderMoved, tenure.Node, tenure.From, captures, tenure.Start, before.end)

@@ -21,7 +21,7 @@ func (st *Status) WasAwayAlready() bool {
 		return false
 	}
 
-	loggedSince := st.Process != nil && st.Process.To.After(witness.First)
+	loggedSince := st.Process != nil && st.Process.To().After(witness.First)
 	i := latest(st.member.contacts, st.Since.Add(event.Simultaneous)) // a connection that closes was open until then
 	return !loggedSince && (i < 0 || st.member.contacts[i].At.Before(witness.First))
 }

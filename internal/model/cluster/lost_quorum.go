@@ -215,7 +215,7 @@ func (s *Snapshot) restsOnFreshStarts() bool {
 	}
 
 	return !slices.ContainsFunc(s.witnesses, func(st *Status) bool {
-		isFresh := st.Process != nil && st.Process.StartLine() != nil && end.Sub(st.Process.From) < maxElectionPause
+		isFresh := st.Process != nil && st.Process.StartLine() != nil && end.Sub(st.Process.From()) < maxElectionPause
 		return st.hasLeader() && !isFresh
 	})
 }

@@ -187,7 +187,7 @@ func IsWaitingToJoin(n *nodes.Node) bool {
 	if last := n.LastLifetime(); waits && last != nil {
 		for _, st := range n.Streams {
 			if l := len(st.Applied); l > 0 && st.Applied[l-1].Index > maxBootstrapIndex &&
-				!st.Applied[l-1].At().Add(-n.Offset).Before(last.From) {
+				!st.Applied[l-1].At().Add(-n.Offset).Before(last.From()) {
 				return false
 			}
 		}

@@ -79,12 +79,12 @@ func (raft *Raft) emptyStartsAndJoins(mb *member) (all []Generation) {
 // received a snapshot until it had joined.
 func keptDatabase(n *nodes.Node, emptied, joined *event.Match) bool {
 	l := n.LifetimeAt(emptied.At)
-	if l == nil || l.Start == nil || emptied.Effect == effect.LogShort { // the empty start is not logged
+	if l == nil || l.Start() == nil || emptied.Effect == effect.LogShort { // the empty start is not logged
 		return false
 	}
 
 	wasOpened := false
-	for _, m := range n.MatchesBetween(l.From, joined.At.Add(event.Nearby)) {
+	for _, m := range n.MatchesBetween(l.From(), joined.At.Add(event.Nearby)) {
 		if raftlog.CreatesDatabase(m) || m.Effect == effect.SnapshotReceived || m.Effect == effect.RestartDue {
 			return false
 		}
@@ -220,16 +220,16 @@ func indexBefore(n *nodes.Node, at time.Time) uint64 {
 // standaloneRuns returns the processes of mb that stayed up on an existing database, without any sign of Raft.
 func standaloneRuns(mb *member) (all []Generation) {
 	for _, l := range mb.node.Lifetimes {
-		hasEntries := mb.writesUntil(l.To) > mb.writesUntil(l.From)
-		if l.Start != nil && !hasEntries && l.CrashLine() == nil && opensOnlyDatabase(mb.node, l) {
-			all = append(all, Generation{Origin: Standalone, From: l.From, Line: l.Start})
+		hasEntries := mb.writesUntil(l.To()) > mb.writesUntil(l.From())
+		if l.Start() != nil && !hasEntries && l.CrashLine() == nil && opensOnlyDatabase(mb.node, l) {
+			all = append(all, Generation{Origin: Standalone, From: l.From(), Line: l.Start()})
 		}
 	}
 	return all
 }
 
 func opensOnlyDatabase(n *nodes.Node, l *process.Lifetime) (wasOpened bool) {
-	for _, m := range n.MatchesBetween(l.From, l.To) {
+	for _, m := range n.MatchesBetween(l.From(), l.To()) {
 		isClustered := raftlog.OpensStorage(m.Effect) || raftEffects[m.Effect]
 		if isClustered || m.Effect == effect.Waiting || raftlog.CreatesDatabase(m) {
 			return false

@@ -312,7 +312,7 @@ func (raft *Raft) UnexplainedOutages() []*Outage {
 			}
 			if o.peer != nil {
 				last := o.peer.LastLifetime()
-				if last == nil || last.Exit != process.ExitLogEnd || o.peer.Last.After(o.To) {
+				if last == nil || last.Exit() != process.ExitLogEnd || o.peer.Last.After(o.To) {
 					continue
 				}
 			}

@@ -43,18 +43,18 @@ func (raft *Raft) PeerViewOfExit(n *nodes.Node, i int) PeerView {
 	lifetime := n.Lifetimes[i]
 	until := raft.set.End()
 	if i+1 < len(n.Lifetimes) {
-		until = n.Lifetimes[i+1].From.Add(5 * time.Second)
+		until = n.Lifetimes[i+1].From().Add(5 * time.Second)
 	}
-	last, known := n.LastIndex(lifetime.To)
+	last, known := n.LastIndex(lifetime.To())
 
 	for _, peer := range raft.set.Mentioning(n) {
 		isAlignedPeer := n.ID != "" && peer.ID != n.ID && clock.Comparable(&peer.Log, &n.Log)
-		if !isAlignedPeer || exitedSilentlyAround(peer, lifetime.To) {
+		if !isAlignedPeer || exitedSilentlyAround(peer, lifetime.To()) {
 			continue
 		}
 
-		lost := raft.firstContactLoss(peer, n, lifetime.To, until)
-		if !raft.wasConnected(peer, n, lifetime.To) && !raft.set.ClosesConnection(lost, n) {
+		lost := raft.firstContactLoss(peer, n, lifetime.To(), until)
+		if !raft.wasConnected(peer, n, lifetime.To()) && !raft.set.ClosesConnection(lost, n) {
 			continue
 		}
 
@@ -86,8 +86,8 @@ func (raft *Raft) PeerViewOfExit(n *nodes.Node, i int) PeerView {
 // exits. A power failure stops all hosts at once.
 func exitedSilentlyAround(n *nodes.Node, at time.Time) bool {
 	return slices.ContainsFunc(n.Lifetimes, func(r *process.Lifetime) bool {
-		endsThen := r.To.After(at.Add(-raftlog.MaxDetectionTime)) && r.To.Before(at.Add(time.Second))
-		return r.Exit == process.ExitSilent && !r.From.After(at) && endsThen
+		endsThen := r.To().After(at.Add(-raftlog.MaxDetectionTime)) && r.To().Before(at.Add(time.Second))
+		return r.Exit() == process.ExitSilent && !r.From().After(at) && endsThen
 	})
 }
 
@@ -134,7 +134,7 @@ func (raft *Raft) WasRefusingWhileRunning(n *nodes.Node) bool {
 	refusing := false
 	for _, m := range raft.set.MentionsOf(n) {
 		if m.At.Before(earlier) && raft.set.PeerOf(m) == n && raftlog.NamesPeer(m) {
-			refusing = raftlog.IsConnectionRefused(m) && m.LastAt.Sub(last.From) > raftlog.MaxListenDelay
+			refusing = raftlog.IsConnectionRefused(m) && m.LastAt.Sub(last.From()) > raftlog.MaxListenDelay
 		}
 	}
 	return refusing

@@ -76,7 +76,7 @@ func (r *roster) stateAt(mb *member, at time.Time) process.Period {
 		return r.stateFromPeers(mb, at)
 	case !own.State.IsDown():
 		return r.stateAfterLastLine(mb, own, at)
-	case mb.heardBetween(own.Process.Ended.At.Add(raftlog.MaxDetectionTime), at): // its log lacks a restart
+	case mb.heardBetween(own.Process.Ended().At.Add(raftlog.MaxDetectionTime), at): // its log lacks a restart
 		return r.stateFromPeers(mb, at)
 	}
 	return own

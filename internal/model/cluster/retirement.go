@@ -38,7 +38,7 @@ func (r *roster) departureOf(n *nodes.Node, mb *member) *event.Match {
 	now := r.configurationAt(nodes.Never)
 	var shutdown *event.Match
 	if l := n.LastLifetime(); l != nil && now.listed && now.seatOf(mb) == nil {
-		shutdown = l.Shutdown
+		shutdown = l.Shutdown()
 	}
 	return cmp.Or(r.removalOf(mb, nodes.Never), shutdown)
 }

@@ -125,7 +125,7 @@ func (r *roster) roleAt(mb *member, logged loggedRoles, p process.Period) proces
 	isReplaced := leader.leader != nil && leader.leader != mb && leader.At.After(at)
 	wait, isWaiting := covering(mb.uninitialized, at)
 	seeking, isSeeking := covering(mb.leaderless, at)
-	write := mb.writeAfter(p.Process.From)
+	write := mb.writeAfter(p.Process.From())
 	hasApplied := !write.IsZero() && !write.After(at)
 	loggedNoRoleSinceStart := own.Name == process.Starting && logged.complete
 

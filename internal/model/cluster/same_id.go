@@ -84,7 +84,7 @@ func (raft *Raft) EndOfSharedID(original string, since time.Time) (line *event.M
 		if !twin.LastPeriod().State.IsDown() {
 			return nil
 		}
-		if exit := twin.LastLifetime().Ended.Line; exit != nil && (line == nil || exit.At.After(line.At)) {
+		if exit := twin.LastLifetime().Ended().Line; exit != nil && (line == nil || exit.At.After(line.At)) {
 			line = exit
 		}
 	}

@@ -38,11 +38,11 @@ func (raft *Raft) findSetupLogs() (all []setupLog) {
 func (raft *Raft) setupsOf(n *nodes.Node) (created []*event.Match) {
 	all := raft.setups()
 	for _, l := range n.Lifetimes {
-		i := sort.Search(len(all), func(i int) bool { return all[i].writer.Last.After(l.From) }) - 1
-		if i < 0 || all[i].writer == n || l.From.Sub(all[i].writer.Last) > event.Nearby {
+		i := sort.Search(len(all), func(i int) bool { return all[i].writer.Last.After(l.From()) }) - 1
+		if i < 0 || all[i].writer == n || l.From().Sub(all[i].writer.Last) > event.Nearby {
 			continue
 		}
-		if behavesAsEmpty(n, l.From) {
+		if behavesAsEmpty(n, l.From()) {
 			created = append(created, all[i].created)
 		}
 	}

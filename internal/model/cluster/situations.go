@@ -134,11 +134,11 @@ func (st *Status) refusalWhileRunning(f *failure) time.Duration {
 	if l == nil || !f.isRefusal() || !raftlog.IsConnectionRefused(f.latest) {
 		return 0
 	}
-	if before := st.member.periods.At(l.From.Add(-1)).Process; before != nil && before.Exit != process.ExitClean &&
-		l.From.Sub(f.line.At) > minAbsence && before.Ended.At.Sub(before.From) < raftlog.MaxListenDelay {
+	if before := st.member.periods.At(l.From().Add(-1)).Process; before != nil && before.Exit() != process.ExitClean &&
+		l.From().Sub(f.line.At) > minAbsence && before.Ended().At.Sub(before.From()) < raftlog.MaxListenDelay {
 		return 0 // in a restart loop, repeated lines are counted together, and so make one long run
 	}
-	return event.Earlier(f.latest.LastAt, l.Ended.At).Sub(event.Later(f.firstRefusal, l.From))
+	return event.Earlier(f.latest.LastAt, l.Ended().At).Sub(event.Later(f.firstRefusal, l.From()))
 }
 
 // isWell reports whether there is news, since t last held, that a member runs, has a leader and can be reached.

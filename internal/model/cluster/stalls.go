@@ -290,7 +290,7 @@ func ranUntil(n *nodes.Node, from time.Time, m *event.Match) bool {
 	}
 
 	l := n.LifetimeAt(from)
-	if l != nil && l.Ended.State != "" && l.Ended.At.Before(m.At) {
+	if l != nil && l.Ended().State != "" && l.Ended().At.Before(m.At) {
 		return false // m is a supervisor's line about the next process
 	}
 	return l == n.LifetimeAt(m.At) && !n.HasHole(from, m.At)
@@ -327,7 +327,7 @@ func (raft *Raft) findMissedElections(mb *member) (all []stall) {
 			continue
 		}
 
-		until := event.Earlier(l.Ended.At, cmp.Or(mb.writeAfter(p.To), nodes.Never))
+		until := event.Earlier(l.Ended().At, cmp.Or(mb.writeAfter(p.To), nodes.Never))
 		if i+1 < len(mb.leaderless) {
 			until = event.Earlier(until, mb.leaderless[i+1].From)
 		}

@@ -100,20 +100,20 @@ func electedTenures(n *nodes.Node) (all []*Tenure) {
 // newTenure returns a tenure that lasts from a line of n until the process that wrote it exits.
 func newTenure(n *nodes.Node, start *event.Match) *Tenure {
 	t := &Tenure{Node: n.Name, From: start.At, Start: start}
-	next := sort.Search(len(n.Lifetimes), func(i int) bool { return n.Lifetimes[i].From.After(start.At) })
+	next := sort.Search(len(n.Lifetimes), func(i int) bool { return n.Lifetimes[i].From().After(start.At) })
 	if next == 0 {
 		return t
 	}
 
 	l := n.Lifetimes[next-1]
-	t.endBy(l.Shutdown, EndStopped)
-	if l.Exit != process.ExitSnapshot { // in that case, End may be long before the exit
-		t.endBy(l.End, EndExited)
+	t.endBy(l.Shutdown(), EndStopped)
+	if l.Exit() != process.ExitSnapshot { // in that case, End may be long before the exit
+		t.endBy(l.End(), EndExited)
 	}
 	if next < len(n.Lifetimes) {
 		t.endBy(n.Lifetimes[next].StartLine(), EndExited)
 	}
-	t.To = event.Earlier(t.To, l.To) // a killed leader's tenure ends at its last line, not at its restart
+	t.To = event.Earlier(t.To, l.To()) // a killed leader's tenure ends at its last line, not at its restart
 	return t
 }
 

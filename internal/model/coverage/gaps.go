@@ -37,7 +37,7 @@ func (c *Report) findGaps() {
 		comparableTimes := !n.IsPlatformOutput() && !n.Last.IsZero() &&
 			event.HasDate(n.First) == event.HasDate(begin) && event.HasDate(n.Last) == event.HasDate(end)
 		startupMissing := comparableTimes && startsMidProcess(n) && canRecognizeStartup(n)
-		if startupMissing && n.Lifetimes[0].FirstLine == nil && n.First.Sub(begin) > longSilence {
+		if startupMissing && n.Lifetimes[0].FirstLine() == nil && n.First.Sub(begin) > longSilence {
 			n.Gaps = append(n.Gaps, nodes.Gap{Kind: nodes.GapLate, Node: n, From: begin, To: n.First})
 		}
 
@@ -46,7 +46,7 @@ func (c *Report) findGaps() {
 		n.Gaps = append(n.Gaps, mergeGaps(holes)...)
 
 		last := n.LastLifetime()
-		if last.Exit != process.ExitLogEnd || n.ContinuesAfterRange() {
+		if last.Exit() != process.ExitLogEnd || n.ContinuesAfterRange() {
 			continue
 		}
 
@@ -107,7 +107,8 @@ func (c *Report) gapsFromUnloggedExits(n *nodes.Node) []nodes.Gap {
 	examined := 0
 	for i := range n.Lifetimes[1:] {
 		prev := n.Lifetimes[i]
-		if prev.Exit != process.ExitSilent || prev.Start == nil && i > 0 { // the log may begin after the first start
+		// The log may begin after the first start.
+		if prev.Exit() != process.ExitSilent || prev.Start() == nil && i > 0 {
 			continue
 		}
 
@@ -117,7 +118,7 @@ func (c *Report) gapsFromUnloggedExits(n *nodes.Node) []nodes.Gap {
 		}
 
 		if gap, isMissing := c.gapAtExit(n, i); isMissing {
-			prev.Exit = process.ExitInGap
+			prev.SetExitInGap()
 			out = append(out, gap)
 		}
 	}
@@ -128,12 +129,12 @@ func (c *Report) gapsFromUnloggedExits(n *nodes.Node) []nodes.Gap {
 // after its last line.
 func (c *Report) gapAtExit(n *nodes.Node, i int) (gap nodes.Gap, isMissing bool) {
 	prev, next := n.Lifetimes[i], n.Lifetimes[i+1]
-	gap = nodes.Gap{Kind: nodes.GapHole, Node: n, From: prev.To, To: next.From}
+	gap = nodes.Gap{Kind: nodes.GapHole, Node: n, From: prev.To(), To: next.From()}
 	if p := c.raft.PeerViewOfExit(n, i); p.ShowsTruncation() || p.NeverLostContact() && openedStorage(next, n) {
 		gap.MissingEntries, gap.PeerEvidence = p.MissedEntries, p.LostContact
 		return gap, true
 	}
-	if loggedEffectBetween(n, prev.To, next.From, effect.ServiceExited) {
+	if loggedEffectBetween(n, prev.To(), next.From(), effect.ServiceExited) {
 		return gap, false
 	}
 
@@ -306,16 +307,16 @@ func gapsFromUnloggedTransitions(n *nodes.Node) []nodes.Gap {
 
 	var out []nodes.Gap
 	for _, lifetime := range n.Lifetimes {
-		readOnly := lifetime.Start == nil // the state before the log starts is unknown
-		from := lifetime.From
+		readOnly := lifetime.Start() == nil // the state before the log starts is unknown
+		from := lifetime.From()
 		for _, m := range transitions {
-			if m.At.Before(lifetime.From) || m.At.After(lifetime.To) {
+			if m.At.Before(lifetime.From()) || m.At.After(lifetime.To()) {
 				continue
 			}
 
 			switch {
 			case m.Effect == effect.ReadOnly:
-				if v := m.Capture(capture.Version); v != "" && v == lifetime.Version && len(out) < maxGaps {
+				if v := m.Capture(capture.Version); v != "" && v == lifetime.Version() && len(out) < maxGaps {
 					why := "the node reported a version mismatch with " + v + ", the version it last logged for itself"
 					out = append(out, nodes.Gap{Kind: nodes.GapHole, Node: n, From: from, To: m.At, OwnEvidence: why})
 				}
@@ -346,7 +347,7 @@ func loggedEffectBetween(n *nodes.Node, from, to time.Time, effects ...effect.Ef
 // openedStorage reports whether the process opened its storage, which shows that no other process held the lock.
 func openedStorage(l *process.Lifetime, n *nodes.Node) bool {
 	for _, m := range n.Significant {
-		inLifetime := !m.At.Before(l.From) && !m.At.After(l.To)
+		inLifetime := !m.At.Before(l.From()) && !m.At.After(l.To())
 		if inLifetime && (raftlog.OpensStorage(m.Effect) || m.Effect == effect.ModelOpened) {
 			return true
 		}
@@ -357,15 +358,15 @@ func openedStorage(l *process.Lifetime, n *nodes.Node) bool {
 // endsDuringStartup reports whether the log of l, the node's last process, ends before the outcome of the startup is
 // known. A standalone controller logs little after opening its database, so that counts as success.
 func endsDuringStartup(l *process.Lifetime, n *nodes.Node) bool {
-	startedBeforeLog := l.Start == nil && len(n.Lifetimes) < 2 && l.FirstLine == nil
-	if n.Last.Sub(l.From) >= process.MaxStorageOpenDelay || startedBeforeLog || l.Launch != nil {
+	startedBeforeLog := l.Start() == nil && len(n.Lifetimes) < 2 && l.FirstLine() == nil
+	if n.Last.Sub(l.From()) >= process.MaxStorageOpenDelay || startedBeforeLog || l.Launch() != nil {
 		return false
 	}
 
 	clustered := false
 	open := false
 	for _, m := range n.Significant {
-		if m.At.Before(l.From) {
+		if m.At.Before(l.From()) {
 			continue
 		}
 		if raftlog.ShowsStartupComplete(m) {

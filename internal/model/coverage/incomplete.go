@@ -51,7 +51,7 @@ func coverageReason(n *nodes.Node, from, to time.Time) string {
 	}
 
 	last := n.LastLifetime()
-	exitUnlogged := len(n.Matches) > 0 && (last.Exit == process.ExitLogEnd || last.Exit == process.ExitSilent)
+	exitUnlogged := len(n.Matches) > 0 && (last.Exit() == process.ExitLogEnd || last.Exit() == process.ExitSilent)
 	if !to.IsZero() && to.After(n.Last) && exitUnlogged {
 		return fmt.Sprintf("the log from %s ends at %s, %s too early",
 			n.Name, event.TimeOfDay(n.Last), textutil.ParsableDuration(to.Sub(n.Last)))
@@ -95,7 +95,7 @@ func startsMidProcess(n *nodes.Node) bool {
 		return false
 	}
 	first := n.Lifetimes[0]
-	return first.Start == nil && first.Blank == nil && !first.Failed
+	return first.Start() == nil && first.Blank() == nil && !first.Failed()
 }
 
 // hasOnlyWarnings reports whether a node's log appears to be filtered to warnings and errors, in which case a missing

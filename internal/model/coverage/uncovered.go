@@ -18,7 +18,7 @@ import (
 // about Raft, whose history outlasts a restart.
 func (c *Report) UncoveredReason(n *nodes.Node, from time.Time, isAboutRaft bool) string {
 	subject := "the log from " + n.Name
-	failedToStart := len(n.Lifetimes) == 1 && n.Lifetimes[0].Failed // it may have had nothing else to log
+	failedToStart := len(n.Lifetimes) == 1 && n.Lifetimes[0].Failed() // it may have had nothing else to log
 
 	switch {
 	case n.Quiet && !failedToStart:

@@ -66,6 +66,6 @@ type hostRestart struct {
 // nextRestart returns the first start of the node of o after o, and whether it is within connectTimeout.
 func (o *observation) nextRestart() (restart hostRestart, isSoon bool) {
 	all, at := o.log.node.Lifetimes, o.lastTime()
-	i := sort.Search(len(all), func(i int) bool { return all[i].From.After(at) })
-	return hostRestart{o.log, i}, i < len(all) && all[i].From.Sub(at) < connectTimeout
+	i := sort.Search(len(all), func(i int) bool { return all[i].From().After(at) })
+	return hostRestart{o.log, i}, i < len(all) && all[i].From().Sub(at) < connectTimeout
 }

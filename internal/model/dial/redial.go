@@ -180,7 +180,7 @@ func (n *Network) hasLeft(failure *observation) bool {
 	}
 
 	host := failure.log.node
-	if l := host.LastLifetime(); l != nil && l.Shutdown != nil && l.Shutdown.At.After(failure.lastTime()) {
+	if l := host.LastLifetime(); l != nil && l.Shutdown() != nil && l.Shutdown().At.After(failure.lastTime()) {
 		return true
 	}
 	withdrawal := n.Withdrawal(host.Name, failure.service)

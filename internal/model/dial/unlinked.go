@@ -49,16 +49,16 @@ func (n *Network) UnlinkingRestart(from, to time.Time) *event.Match {
 func (a serviceAnalysis) unlinkingStart(l *processLog, at time.Time) *event.Match {
 	current := l.node.Periods.At(at).Process
 	i := slices.Index(l.node.Lifetimes, current)
-	if i < 1 || at.Sub(current.From) < minIncidentDuration {
+	if i < 1 || at.Sub(current.From()) < minIncidentDuration {
 		return nil
 	}
 	previous := l.node.Lifetimes[i-1]
 	start := current.StartLine()
-	if start == nil || a.logOf(start) == nil || a.Since().Before(previous.To.Add(-maxLogDelay)) {
+	if start == nil || a.logOf(start) == nil || a.Since().Before(previous.To().Add(-maxLogDelay)) {
 		return nil
 	}
 
-	workedSince := func(p Period) bool { return !p.IsFailing() && p.Last.After(current.From) && p.From.Before(at) }
+	workedSince := func(p Period) bool { return !p.IsFailing() && p.Last.After(current.From()) && p.From.Before(at) }
 	services := map[string]bool{}
 	for _, o := range a.failing {
 		services[o.service] = true
@@ -79,7 +79,7 @@ func (a serviceAnalysis) unlinkingStart(l *processLog, at time.Time) *event.Matc
 
 	for node, all := range a.around.Connections {
 		if slices.ContainsFunc(all, func(s *health.Span) bool {
-			return peerOfLink(s, node, l.node.Name) != "" && showsLinkActivity(s, previous.To, current.From, at)
+			return peerOfLink(s, node, l.node.Name) != "" && showsLinkActivity(s, previous.To(), current.From(), at)
 		}) {
 			return nil
 		}
@@ -91,10 +91,10 @@ func (a serviceAnalysis) unlinkingStart(l *processLog, at time.Time) *event.Matc
 func (n *Network) linkPeersAtExit(router string, p *process.Lifetime) (peers []string) {
 	for node, all := range n.around.Connections {
 		for _, s := range all {
-			wasUp := s.State == connection.Up && s.Covers(p.To.Add(-event.Nearby))
+			wasUp := s.State == connection.Up && s.Covers(p.To().Add(-event.Nearby))
 			// A link that is older than the logs shows only as it closes.
 			closed := s.State == connection.Down && s.Previous == "" && len(s.Attempts) == 0 &&
-				s.Time.Sub(p.To).Abs() <= event.Nearby
+				s.Time.Sub(p.To()).Abs() <= event.Nearby
 			if peer := peerOfLink(s, node, router); peer != "" && (wasUp || closed) {
 				peers = append(peers, peer)
 			}

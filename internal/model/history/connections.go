@@ -77,16 +77,16 @@ func (hist *History) namePeer(e *connection.Event) {
 // closesAtShutdown reports whether e is a loss that follows the line with which its process began to exit.
 func closesAtShutdown(n *nodes.Node, e connection.Event) bool {
 	run := n.LifetimeAt(e.Time)
-	exiting := run != nil && run.End != nil && !e.Time.Before(run.End.At)
+	exiting := run != nil && run.End() != nil && !e.Time.Before(run.End().At)
 	return e.State != connection.Up && exiting
 }
 
 func exits(n *nodes.Node) (all []health.Exit) {
 	for i, run := range n.Lifetimes {
 		if i+1 < len(n.Lifetimes) {
-			all = append(all, health.Exit{At: run.To, Next: n.Lifetimes[i+1].From})
-		} else if run.End != nil {
-			all = append(all, health.Exit{At: run.To, Next: run.To})
+			all = append(all, health.Exit{At: run.To(), Next: n.Lifetimes[i+1].From()})
+		} else if run.End() != nil {
+			all = append(all, health.Exit{At: run.To(), Next: run.To()})
 		}
 	}
 	return all

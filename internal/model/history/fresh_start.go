@@ -36,7 +36,7 @@ func (hist *History) FreshStart(name string, from, to time.Time) (last *FreshSta
 			continue
 		}
 
-		last = &FreshStart{At: l.From, Start: l.StartLine(), Database: hist.emptyStartNear(name, l.From)}
+		last = &FreshStart{At: l.From(), Start: l.StartLine(), Database: hist.emptyStartNear(name, l.From())}
 		last.findRoot(n)
 		if last.Database != nil || last.PKI != nil {
 			break

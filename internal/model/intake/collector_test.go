@@ -65,8 +65,8 @@ func TestCollector_DoesNotFoldAcrossRestart(t *testing.T) {
 		lines = append(lines, fmt.Sprintf("noise@ctrl1 %d.5s", 31+i))
 	}
 	s := logtest.Build(lines...)
-	if r := s.Node("ctrl1").Lifetimes; len(r) != 2 || r[0].To.After(r[1].From) {
-		t.Errorf("the first of %d runs ends at %s, after the next began", len(r), r[0].To)
+	if r := s.Node("ctrl1").Lifetimes; len(r) != 2 || r[0].To().After(r[1].From()) {
+		t.Errorf("the first of %d runs ends at %s, after the next began", len(r), r[0].To())
 	}
 	if got := logtest.FactNodes(s, "killed"); got != "ctrl1" {
 		t.Errorf("killed: %q, want ctrl1", got)

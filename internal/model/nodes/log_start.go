@@ -34,7 +34,9 @@ func (n *Node) ResumesWith(first time.Time, pause time.Duration, lostAt time.Tim
 		return n.OpensWith(first, pause)
 	}
 
-	loggedPastLoss := func(l *process.Lifetime) bool { return l.From.Before(lostAt) && l.To.Sub(lostAt) > event.Nearby }
+	loggedPastLoss := func(l *process.Lifetime) bool {
+		return l.From().Before(lostAt) && l.To().Sub(lostAt) > event.Nearby
+	}
 	next := n.nextStart(lostAt)
 	opensFile := func(st *intake.Stream) bool {
 		return slices.ContainsFunc(st.Pieces, func(p *streams.Piece) bool {
@@ -49,10 +51,10 @@ func (n *Node) ResumesWith(first time.Time, pause time.Duration, lostAt time.Tim
 // an onset of their own, whereas those of one turn of a crash loop stand for the earlier turns.
 func (n *Node) KeptRunningFrom(first time.Time) bool {
 	l := n.LifetimeAt(first)
-	if l == nil || l.StartLine() == nil || first.Sub(l.From) > event.Nearby {
+	if l == nil || l.StartLine() == nil || first.Sub(l.From()) > event.Nearby {
 		return false
 	}
-	return l.End == nil || l.Ended.At.Sub(first) > event.Nearby
+	return l.End() == nil || l.Ended().At.Sub(first) > event.Nearby
 }
 
 // Observed reports whether a node's log shows what it did up to a time: the log begins earlier, or with its startup.
@@ -69,11 +71,11 @@ func (n *Node) opensWithStartup() bool {
 // opensWithCrash reports whether the first process in the log did not outlive a failure that it logged from a time on.
 func (n *Node) opensWithCrash(first time.Time, pause time.Duration) bool {
 	l := n.Lifetimes[0]
-	if l.Shutdown != nil {
+	if l.Shutdown() != nil {
 		return false
 	}
 
-	isReplacedSoon := len(n.Lifetimes) >= process.MinLoopCrashes && n.Lifetimes[1].From.Sub(n.First) <= pause
-	exitsSoon := l.End != nil && l.Ended.At.Sub(event.Later(first, n.First)) <= event.Nearby
+	isReplacedSoon := len(n.Lifetimes) >= process.MinLoopCrashes && n.Lifetimes[1].From().Sub(n.First) <= pause
+	exitsSoon := l.End() != nil && l.Ended().At.Sub(event.Later(first, n.First)) <= event.Nearby
 	return isReplacedSoon || exitsSoon
 }

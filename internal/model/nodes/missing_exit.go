@@ -26,7 +26,7 @@ const maxUnloggedEntries = 10
 func (n *Node) SkipsEntriesAfter(l *process.Lifetime) bool {
 	var before []intake.Entry // the last two
 	for at, entry := range n.Applied() {
-		if !at.After(l.To) {
+		if !at.After(l.To()) {
 			before = append(before[max(0, len(before)-1):], entry)
 			continue
 		}
@@ -45,12 +45,12 @@ func indexStep(from, to intake.Entry) int { return int(to.Index) - int(from.Inde
 
 // resumesDataOf reports whether the process that runs at a time is the first after l to start, and has the data of l.
 func (n *Node) resumesDataOf(l *process.Lifetime, at time.Time) bool {
-	ranBetween := func(o *process.Lifetime) bool { return o != l && !o.Failed && o != n.LifetimeAt(at) }
+	ranBetween := func(o *process.Lifetime) bool { return o != l && !o.Failed() && o != n.LifetimeAt(at) }
 	replacesData := func(m *event.Match) bool {
 		return m.Effect == effect.SnapshotReceived || m.Effect == effect.SnapshotApplied || m.Effect == effect.Blank
 	}
-	return !slices.ContainsFunc(n.StartedBetween(l.To, at), ranBetween) &&
-		!slices.ContainsFunc(n.MatchesBetween(l.To, at.Add(event.Simultaneous)), replacesData)
+	return !slices.ContainsFunc(n.StartedBetween(l.To(), at), ranBetween) &&
+		!slices.ContainsFunc(n.MatchesBetween(l.To(), at.Add(event.Simultaneous)), replacesData)
 }
 
 // MissesRenewal reports whether the lines of a process lack a renewal that was due before a peer's connection to it
@@ -58,16 +58,16 @@ func (n *Node) resumesDataOf(l *process.Lifetime, at time.Time) bool {
 func (s *Set) MissesRenewal(n *Node, l *process.Lifetime) bool {
 	next := Never
 	if after := n.LifetimeAfter(l); after != nil {
-		next = after.From
+		next = after.From()
 	}
 	due, isExpected := n.renewalDue(l, next)
 	if !isExpected {
 		return false
 	}
 
-	closed := s.closedByPeer(n, l.To, next)
+	closed := s.closedByPeer(n, l.To(), next)
 	if closed.IsZero() {
-		closed = s.closedByRouter(n, l.To, next)
+		closed = s.closedByRouter(n, l.To(), next)
 	}
 	return closed.Sub(due) > event.Nearby
 }
@@ -117,7 +117,7 @@ func (n *Node) renewalDue(l *process.Lifetime, next time.Time) (due time.Time, i
 	until := func(t time.Time) int {
 		return sort.Search(len(n.Renewals), func(i int) bool { return n.Renewals[i].Add(-n.Offset).After(t) })
 	}
-	own := n.Renewals[until(l.From.Add(-1)):until(event.Later(next, l.From))]
+	own := n.Renewals[until(l.From().Add(-1)):until(event.Later(next, l.From()))]
 	if len(own) == 0 {
 		return due, false
 	}
@@ -134,5 +134,5 @@ func (n *Node) renewalDue(l *process.Lifetime, next time.Time) (due time.Time, i
 		return isThen && e.Kind == connection.FromRouter && e.State == connection.Down
 	})
 	isRegular := pause > event.Nearby && pause <= maxRenewalPause
-	return due, isRegular && !lostRouter && l.To.Sub(due) <= event.Nearby
+	return due, isRegular && !lostRouter && l.To().Sub(due) <= event.Nearby
 }

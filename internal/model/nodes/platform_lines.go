@@ -168,6 +168,14 @@ func (a *assigner) ownerOfUnit(n *Node, candidates []*Node, isNear bool) *Node {
 	if len(proven) == 0 {
 		proven = generic.Filter(candidates, hasNoUnit)
 	}
+
+	// A node logs its startup, so a unit that starts without one probably runs another program.
+	startsAlone := func(m *event.Match) bool {
+		return isStart(m) && !slices.ContainsFunc(proven, func(p *Node) bool { return a.activityOf(p).mayStartAt(m) })
+	}
+	if w.Tie == diagnosis.MayRunZiti && slices.ContainsFunc(n.Streams[0].Matches, startsAlone) {
+		w.Tie = diagnosis.Untied
+	}
 	return a.likeliest(proven, failures, w.Tie, isNear)
 }
 
@@ -214,10 +222,7 @@ func (a *assigner) likeliest(candidates []*Node, failures []*event.Match, tie di
 
 	var best []*Node
 	for _, p := range candidates {
-		if a.activities[p] == nil {
-			a.activities[p] = activityOf(p)
-		}
-		if agrees := a.activities[p].agreementWith(failures); agrees > needed {
+		if agrees := a.activityOf(p).agreementWith(failures); agrees > needed {
 			best, needed = []*Node{p}, agrees
 		} else if agrees == needed {
 			best = append(best, p)
@@ -227,6 +232,13 @@ func (a *assigner) likeliest(candidates []*Node, failures []*event.Match, tie di
 		return nil
 	}
 	return best[0]
+}
+
+func (a *assigner) activityOf(n *Node) *activity {
+	if a.activities[n] == nil {
+		a.activities[n] = newActivity(n)
+	}
+	return a.activities[n]
 }
 
 // adopt adds some streams to n. If n has records in the same file, their matches take their place among those, since

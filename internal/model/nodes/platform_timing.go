@@ -23,6 +23,9 @@ const (
 	reportsIt                    // its own unit's lines have that exit too
 )
 
+// maxRestart is how soon after an exit, or after the start of its unit, a process logs its startup.
+const maxRestart = 2 * time.Minute
+
 // activity is what the log of a node shows about its processes, on its own clock. The matches are in order.
 type activity struct {
 	records, startups, exits []*event.Match
@@ -30,7 +33,7 @@ type activity struct {
 	watchedUntil, stopped    time.Time
 }
 
-func activityOf(n *Node) *activity {
+func newActivity(n *Node) *activity {
 	a := &activity{first: n.Streams[0].First, last: n.lastRecord()}
 	for _, st := range n.Streams {
 		a.watchedUntil = event.Later(a.watchedUntil, st.WatchedUntil)
@@ -74,7 +77,6 @@ func (a *activity) agreementWith(failures []*event.Match) agreement {
 }
 
 func (a *activity) agreementAt(m *event.Match) agreement {
-	const maxRestart = 2 * time.Minute
 	blocked, _ := strconv.Atoi(m.Capture(capture.Blocked))
 	at := m.LoggedAt.Add(-time.Duration(blocked) * time.Second)
 	isDated := event.HasDate(m.LoggedAt)
@@ -104,6 +106,12 @@ func (a *activity) agreementAt(m *event.Match) agreement {
 		return contradicts
 	}
 	return isOpen
+}
+
+// mayStartAt reports whether the start of a unit precedes the records of the node, or comes with one of its startups.
+func (a *activity) mayStartAt(m *event.Match) bool {
+	startup := firstAfter(a.startups, m.LoggedAt.Add(-event.Simultaneous))
+	return a.last.IsZero() || m.LoggedAt.Before(a.first) || startup.Sub(m.LoggedAt) <= maxRestart
 }
 
 // firstAfter returns when the first of some matches after a time was logged, or Never.

@@ -65,7 +65,7 @@ func (n *Node) connectedSince() (since time.Time, isConnected bool) {
 		return n.First, true
 	}
 	since = last.Time.Add(-n.Offset)
-	return since, last.State == connection.Up && !since.Before(n.LastLifetime().From)
+	return since, last.State == connection.Up && !since.Before(n.LastLifetime().From())
 }
 
 // disconnectedBeside returns the only other router that may have the ID of n, and whose log shows it without a control

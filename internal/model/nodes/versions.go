@@ -23,25 +23,25 @@ func (s *Set) inferFirstVersions() {
 	}
 
 	for _, n := range s.Nodes {
-		if len(n.Lifetimes) == 0 || n.Lifetimes[0].Start != nil {
+		if len(n.Lifetimes) == 0 || n.Lifetimes[0].Start() != nil {
 			continue
 		}
 
 		until := Never
 		if len(n.Lifetimes) > 1 {
-			until = n.Lifetimes[1].From.Add(-event.Simultaneous)
+			until = n.Lifetimes[1].From().Add(-event.Simultaneous)
 		}
-		n.Lifetimes[0].Version = s.versionBefore(n, until, all)
+		n.Lifetimes[0].SetVersion(s.versionBefore(n, until, all))
 		if len(n.Lifetimes) == 1 {
-			n.Version = n.Lifetimes[0].Version
+			n.Version = n.Lifetimes[0].Version()
 		}
 	}
 
 	// A member whose version is unknown may have been skipped, so the others' changes must not pass as a whole upgrade.
 	if slices.ContainsFunc(s.Nodes, func(n *Node) bool { return n.Version == "" && n.IsActiveController() }) {
 		for _, n := range s.Nodes {
-			if len(n.Lifetimes) > 1 && n.Lifetimes[0].Start == nil {
-				n.Lifetimes[0].Version = ""
+			if len(n.Lifetimes) > 1 && n.Lifetimes[0].Start() == nil {
+				n.Lifetimes[0].SetVersion("")
 			}
 		}
 	}
@@ -80,11 +80,11 @@ func (s *Set) addVersionFacts() {
 		for _, b := range known[i+1:] {
 			for _, runA := range a.Lifetimes {
 				for _, runB := range b.Lifetimes {
-					versionsDiffer := runA.Version != "" && runB.Version != "" && runA.Version != runB.Version
+					versionsDiffer := runA.Version() != "" && runB.Version() != "" && runA.Version() != runB.Version()
 					if !versionsDiffer || reported[a.Name+"\x00"+b.Name] {
 						continue
 					}
-					if runA.To.Before(runB.From) || runB.To.Before(runA.From) {
+					if runA.To().Before(runB.From()) || runB.To().Before(runA.From()) {
 						continue
 					}
 
@@ -93,13 +93,13 @@ func (s *Set) addVersionFacts() {
 					switch {
 					case a.Version == b.Version:
 						over = "yes"
-					case a.HasHole(a.LastLifetime().From, s.End()) || b.HasHole(b.LastLifetime().From, s.End()):
+					case a.HasHole(a.LastLifetime().From(), s.End()) || b.HasHole(b.LastLifetime().From(), s.End()):
 						over = "unknown"
 					}
-					captures := Fields("version", runB.Version, "other", a.Name, "other-version", runA.Version,
+					captures := Fields("version", runB.Version(), "other", a.Name, "other-version", runA.Version(),
 						"over", over)
-					since := event.Later(runA.From, runB.From)
-					s.AddFact(fact.VersionsDiffer, b.Name, since, captures, runB.Start, runA.Start)
+					since := event.Later(runA.From(), runB.From())
+					s.AddFact(fact.VersionsDiffer, b.Name, since, captures, runB.Start(), runA.Start())
 				}
 			}
 		}
@@ -139,8 +139,8 @@ func (s *Set) ControllerVersions() map[string]string {
 // been an upgrade.
 func (n *Node) VersionAt(at time.Time) string {
 	switch l := n.LifetimeAt(at); {
-	case l != nil && l.Version != "":
-		return l.Version
+	case l != nil && l.Version() != "":
+		return l.Version()
 	case l != nil && l != n.LastLifetime() && l.StartLine() == nil:
 		return ""
 	}

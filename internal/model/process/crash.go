@@ -11,19 +11,19 @@ import (
 // CrashLine returns the first line that reports the crash of the process, or nil if it logged none that ended it. The
 // line may be its supervisor's. The exit must already be dated.
 func (l *Lifetime) CrashLine() *event.Match {
-	if l.Ended.State != diagnosis.MemberCrashed || l.Ended.Basis != Logged {
+	if l.ended.State != diagnosis.MemberCrashed || l.ended.Basis != Logged {
 		return nil
 	}
-	if l.Ended.Line == l.End {
+	if l.ended.Line == l.end {
 		return l.firstCrashLine
 	}
-	return l.Ended.Line
+	return l.ended.Line
 }
 
 // noteCrash ends the lifetime with a line that reports a crash. One crash often has several such lines, such as a
 // failed assertion, its backtrace and the shell's report, and the first has the reason.
 func (l *Lifetime) noteCrash(m *event.Match, kind ExitKind) {
-	isSameCrash := l.firstCrashLine != nil && m.At.Sub(l.End.LastAt) <= event.Simultaneous
+	isSameCrash := l.firstCrashLine != nil && m.At.Sub(l.end.LastAt) <= event.Simultaneous
 	if isSameCrash && kind == ExitCrashed {
 		return
 	}
@@ -31,8 +31,8 @@ func (l *Lifetime) noteCrash(m *event.Match, kind ExitKind) {
 	if !isSameCrash {
 		l.firstCrashLine = m
 	}
-	l.Exit = kind
-	l.End = m
+	l.exit = kind
+	l.end = m
 }
 
 // isAlsoFailedStart reports whether the line of m also shows a failed start. later are the matches that follow m.
@@ -51,9 +51,9 @@ func isAlsoFailedStart(m *event.Match, later []*event.Match) bool {
 // hasExitedBefore reports whether m is the fatal line or the panic of a later process, which exited before it logged
 // its startup.
 func (l *Lifetime) hasExitedBefore(m *event.Match) bool {
-	crashesAgain := m.Effect == effect.Crashed && l.Exit == ExitCrashed
-	panicsAgain := m.Effect == effect.Panicked && l.Exit == ExitPanic
-	return isOwnCrash(m) && (crashesAgain || panicsAgain) && m.At.Sub(l.End.LastAt) > event.Simultaneous
+	crashesAgain := m.Effect == effect.Crashed && l.exit == ExitCrashed
+	panicsAgain := m.Effect == effect.Panicked && l.exit == ExitPanic
+	return isOwnCrash(m) && (crashesAgain || panicsAgain) && m.At.Sub(l.end.LastAt) > event.Simultaneous
 }
 
 // isOwnCrash reports whether m is a fatal line or a panic, which the process itself logs.

@@ -35,16 +35,16 @@ type CrashLoop struct {
 // Crashes returns how many crashes the lifetime stands for. Repeated lines are counted together, so that may be more
 // than one. A signal such as SIGQUIT is an operator's doing, and no crash.
 func (l *Lifetime) Crashes() int {
-	crashed := l.Exit == ExitPanic || l.Exit == ExitCrashed
-	endsAtExitLine := l.Ended.Basis == Logged && l.Ended.Line == l.End
+	crashed := l.exit == ExitPanic || l.exit == ExitCrashed
+	endsAtExitLine := l.ended.Basis == Logged && l.ended.Line == l.end
 	switch {
-	case l.Launch != nil && l.CrashLine() != nil:
+	case l.launch != nil && l.CrashLine() != nil:
 		return l.launches
 	case crashed && endsAtExitLine:
-		return l.End.Count
-	case l.Exit == ExitSilent && l.Ended.State == "": // many clients never log a shutdown, so only a short run counts
-		return generic.Btoi(l.StartLine() != nil && l.Ended.At.Sub(l.From) <= maxLoopWindow)
-	case l.Exit == ExitSilent, l.Exit == ExitLogEnd && l.Ended.Basis == Logged:
+		return l.end.Count
+	case l.exit == ExitSilent && l.ended.State == "": // many clients never log a shutdown, so only a short run counts
+		return generic.Btoi(l.StartLine() != nil && l.ended.At.Sub(l.from) <= maxLoopWindow)
+	case l.exit == ExitSilent, l.exit == ExitLogEnd && l.ended.Basis == Logged:
 		return 1
 	}
 	return 0
@@ -56,18 +56,18 @@ func FindLoops(all []*Lifetime, watchedUntil time.Time, logsShutdown bool) {
 	var recent []*Lifetime // the last crashes; a lifetime appears repeatedly if it stands for several
 	var loop *CrashLoop
 	for i, l := range all {
-		l.ran = l.Ended.At.Sub(l.From) / time.Duration(max(1, l.launches))
-		if i == len(all)-1 && l.Ended.State == "" {
-			l.ran = watchedUntil.Sub(l.From)
+		l.ran = l.ended.At.Sub(l.from) / time.Duration(max(1, l.launches))
+		if i == len(all)-1 && l.ended.State == "" {
+			l.ran = watchedUntil.Sub(l.from)
 		}
 		l.gotFurther = i > 0 && l.ran >= AssumeStartedAfter && l.CrashLine() != nil && !l.endsLike(all[i-1])
 
-		if n := len(recent); loop == nil && n > 1 && l.From.Sub(recent[n-2].Ended.At) <= maxLoopWindow {
+		if n := len(recent); loop == nil && n > 1 && l.from.Sub(recent[n-2].ended.At) <= maxLoopWindow {
 			l.follows = &CrashLoop{longestRun: recent[n-1].ran} // two crashes in a row may be the first of a loop
 		} else if l.follows = loop; loop != nil {
 			loop.noteRestart(l)
-			if l.hasOutlived(loop) || l.Crashes() > 0 && l.From.Sub(loop.Last) > maxLoopWindow {
-				loop.Until = l.From
+			if l.hasOutlived(loop) || l.Crashes() > 0 && l.from.Sub(loop.Last) > maxLoopWindow {
+				loop.Until = l.from
 				loop, recent = nil, nil
 			}
 		}
@@ -81,9 +81,9 @@ func FindLoops(all []*Lifetime, watchedUntil time.Time, logsShutdown bool) {
 		switch {
 		case loop != nil && l.Crashes() > 0:
 			loop.add(l)
-		case loop != nil && l.Exit == ExitLogEnd && l.Condition(false) == subject.Failing: // the latest turn
-			l.Loop = loop
-		case loop == nil && len(recent) == MinLoopCrashes && l.Ended.At.Sub(recent[0].Ended.At) <= maxLoopWindow:
+		case loop != nil && l.exit == ExitLogEnd && l.Condition(false) == subject.Failing: // the latest turn
+			l.loop = loop
+		case loop == nil && len(recent) == MinLoopCrashes && l.ended.At.Sub(recent[0].ended.At) <= maxLoopWindow:
 			loop = newLoop(recent)
 		}
 	}
@@ -93,7 +93,7 @@ func FindLoops(all []*Lifetime, watchedUntil time.Time, logsShutdown bool) {
 
 // newLoop returns the loop that begins with the crashes of some processes.
 func newLoop(crashed []*Lifetime) *CrashLoop {
-	loop := &CrashLoop{From: crashed[0].Ended.At}
+	loop := &CrashLoop{From: crashed[0].ended.At}
 	for _, l := range slices.Compact(slices.Clone(crashed)) {
 		if l != crashed[0] {
 			l.follows = loop
@@ -111,10 +111,10 @@ func (l *Lifetime) endsLike(other *Lifetime) bool {
 
 // endsLongRunSilently reports whether the process logged no exit, and had run for longer than any in a loop.
 func (l *Lifetime) endsLongRunSilently() bool {
-	if l.Exit != ExitSilent || l.Ended.Basis == Logged {
+	if l.exit != ExitSilent || l.ended.Basis == Logged {
 		return false
 	}
-	return l.predatesLog || l.Ended.At.Sub(l.From) > maxLoopWindow
+	return l.predatesLog || l.ended.At.Sub(l.from) > maxLoopWindow
 }
 
 // add counts the crashes of l.
@@ -123,11 +123,11 @@ func (c *CrashLoop) add(l *Lifetime) {
 		c.longestRun = max(c.longestRun, l.ran)
 	}
 
-	l.Loop = c
+	l.loop = c
 	c.Count += l.Crashes()
-	c.Last = event.Later(c.Last, l.Ended.At)
-	if l.Ended.Basis == Logged {
-		c.Line = l.Ended.Line
+	c.Last = event.Later(c.Last, l.ended.At)
+	if l.ended.Basis == Logged {
+		c.Line = l.ended.Line
 		c.Last = event.Later(c.Last, c.Line.LastAt)
 	}
 }
@@ -135,16 +135,16 @@ func (c *CrashLoop) add(l *Lifetime) {
 // noteRestart records the start of a process that follows c. If no line dates the crashes, the starts bound the runs.
 func (c *CrashLoop) noteRestart(l *Lifetime) {
 	if c.Line == nil && !c.LastRestart.IsZero() {
-		c.longestRun = max(c.longestRun, min(l.From.Sub(c.LastRestart), maxLoopWindow))
+		c.longestRun = max(c.longestRun, min(l.from.Sub(c.LastRestart), maxLoopWindow))
 	}
-	c.FirstRestart = cmp.Or(c.FirstRestart, l.From)
-	c.LastRestart = l.From
+	c.FirstRestart = cmp.Or(c.FirstRestart, l.from)
+	c.LastRestart = l.from
 }
 
 // CrashLoopAt returns the crash loop that the node is in at a time within the period, as reports show it, or nil.
 func (p Period) CrashLoopAt(at time.Time) *diagnosis.CrashLoop {
 	c := p.Loop()
-	if c == nil || at.Before(c.From) && !p.Process.NeverRan {
+	if c == nil || at.Before(c.From) && !p.Process.neverRan {
 		return nil
 	}
 	return &diagnosis.CrashLoop{
@@ -155,7 +155,7 @@ func (p Period) CrashLoopAt(at time.Time) *diagnosis.CrashLoop {
 // awaitSlowLoop makes the last processes follow a loop if the crashes before them are alike, but too far apart for
 // FindLoops, as those of a leak are. The node works in between, so only the last of those crashes is left open.
 func awaitSlowLoop(all []*Lifetime, logsShutdown bool) {
-	hasFailed := func(l *Lifetime) bool { return l.Crashes() > 0 || logsShutdown && l.Exit == ExitSilent }
+	hasFailed := func(l *Lifetime) bool { return l.Crashes() > 0 || logsShutdown && l.exit == ExitSilent }
 	last := len(all) - 1
 	for last >= 0 && !hasFailed(all[last]) {
 		last--
@@ -165,14 +165,14 @@ func awaitSlowLoop(all []*Lifetime, logsShutdown bool) {
 		return
 	}
 
-	loop, runs := &CrashLoop{Last: all[last].Ended.At, Line: all[last].CrashLine(), IsSlow: true}, 0
+	loop, runs := &CrashLoop{Last: all[last].ended.At, Line: all[last].CrashLine(), IsSlow: true}, 0
 	for i := last; i >= 0 && hasFailed(all[i]) && all[i].endsLike(all[last]); i-- {
 		if i < last && all[i+1].ran >= AssumeStartedAfter { // a burst of crashes is one turn
 			runs++
 			loop.longestRun = max(loop.longestRun, all[i+1].ran)
 		}
-		loop.From = all[i].Ended.At
-		loop.FirstRestart = all[min(i+1, len(all)-1)].From
+		loop.From = all[i].ended.At
+		loop.FirstRestart = all[min(i+1, len(all)-1)].from
 		loop.LastRestart = cmp.Or(loop.LastRestart, loop.FirstRestart)
 		loop.Count += max(1, all[i].Crashes())
 		if all[i].ran > maxLoopRun {

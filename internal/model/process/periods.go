@@ -67,7 +67,7 @@ func (p Period) IsProven() bool { return p.State == diagnosis.MemberRunning && p
 
 // IsFinalStop reports whether the period begins with the FinalStop of its process.
 func (p Period) IsFinalStop() bool {
-	return p.Process != nil && p.Line != nil && p.Line == p.Process.FinalStop
+	return p.Process != nil && p.Line != nil && p.Line == p.Process.finalStop
 }
 
 // Loop returns the crash loop that the node's latest process is part of, or nil.
@@ -75,7 +75,7 @@ func (p Period) Loop() *CrashLoop {
 	if p.Process == nil || p.IsFinalStop() {
 		return nil
 	}
-	return p.Process.Loop
+	return p.Process.loop
 }
 
 // At returns the period that includes a time. Before the first one, the state is unknown.

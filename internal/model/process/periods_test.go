@@ -83,8 +83,8 @@ func TestCrashLoop(t *testing.T) {
 	} {
 		n := logtest.Build(c.lines...).Node("c")
 		loop := &process.CrashLoop{}
-		if i := slices.IndexFunc(n.Lifetimes, func(l *process.Lifetime) bool { return l.Loop != nil }); i >= 0 {
-			loop = n.Lifetimes[i].Loop
+		if i := slices.IndexFunc(n.Lifetimes, func(l *process.Lifetime) bool { return l.Loop() != nil }); i >= 0 {
+			loop = n.Lifetimes[i].Loop()
 		}
 		if got := describe(n.Periods); loop.Count != c.count || loop.Until.IsZero() == c.isOver || got != c.periods {
 			t.Errorf("%s: %d crashes until %s, periods %s", c.name, loop.Count, loop.Until, got)

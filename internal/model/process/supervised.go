@@ -13,17 +13,13 @@ import (
 // maxStopTime is how long after a request to stop a process may still run. systemd kills it after 90 seconds.
 const maxStopTime = 2 * time.Minute
 
-// Supervision is what the supervisor of a process, such as systemd, logs about it.
-type Supervision struct {
-	Launch          *event.Match // its start, if it logged no startup and is not the first; see Split
-	StopRequest     *event.Match // the last request to stop it, or nil
-	ExitReport      *event.Match // the last report of its exit, or nil
-	StoppedSilently bool         // only the supervisor logged its shutdown
-	FinalStop       *event.Match // the stop of its unit after it had exited, with which the log ends; or nil
-	IsGivenUp       bool         // the supervisor has refused to start another process
+// supervision is what the supervisor of a process, such as systemd, logs about it.
+type supervision struct {
+	launch, stopRequest, exitReport, finalStop *event.Match
+	stoppedSilently, isGivenUp                 bool
 
 	launches int  // how many starts the lifetime stands for
-	loggedOn bool // the process kept logging after StopRequest
+	loggedOn bool // the process kept logging after stopRequest
 }
 
 // withSilentTurns prepares the matches that follow the last startup or crash that a process logged itself, and
@@ -72,16 +68,16 @@ func withSilentTurns(matches []*event.Match, hasController bool) (all []*event.M
 func (l *Lifetime) noteSupervision(m *event.Match) {
 	switch {
 	case m.Capture(capture.StopRequested) != "":
-		l.StopRequest = m
+		l.stopRequest = m
 		l.loggedOn = false
 	case m.Effect == effect.ServiceExited:
-		l.ExitReport = m
+		l.exitReport = m
 	case m.Capture(capture.StartLimit) != "":
-		l.IsGivenUp = true
+		l.isGivenUp = true
 	case m.Effect == effect.ServiceStarted:
 		l.launches += m.Count
-	case m.Level != event.LevelUnknown && l.StopRequest != nil:
-		isLate := m.LastAt.Sub(l.StopRequest.LastAt) > maxStopTime
+	case m.Level != event.LevelUnknown && l.stopRequest != nil:
+		isLate := m.LastAt.Sub(l.stopRequest.LastAt) > maxStopTime
 		l.loggedOn = l.loggedOn || isLate || effect.IsStartup(m.Effect)
 	}
 }
@@ -89,34 +85,34 @@ func (l *Lifetime) noteSupervision(m *event.Match) {
 // isReplacedAt reports whether m is a supervisor's start of the next process. That line may also follow the first lines
 // of the process that it starts, so l must have ended, or be past its startup.
 func (l *Lifetime) isReplacedAt(m *event.Match) bool {
-	hasEnded := l.Exit != "" || l.StopRequest != nil || l.ExitReport != nil
-	return m.Effect == effect.ServiceStarted && (hasEnded || m.At.Sub(l.From) > AssumeStartedAfter)
+	hasEnded := l.exit != "" || l.stopRequest != nil || l.exitReport != nil
+	return m.Effect == effect.ServiceStarted && (hasEnded || m.At.Sub(l.from) > AssumeStartedAfter)
 }
 
 // endAtStopRequest takes the request to stop for the shutdown of a process that logged no exit, unless the process had
 // already exited, did not react to it, or took longer than a limit.
 func (l *Lifetime) endAtStopRequest(limit time.Duration) {
-	if l.Exit != "" || l.StopRequest == nil || l.loggedOn {
+	if l.exit != "" || l.stopRequest == nil || l.loggedOn {
 		return
 	}
-	if exit := l.ExitReport; exit != nil {
-		wouldLogShutdown := l.Start != nil // a controller that logs its startup, and so had to be killed
-		if took := exit.LastAt.Sub(l.StopRequest.LastAt); took < 0 || took > limit || wouldLogShutdown {
+	if exit := l.exitReport; exit != nil {
+		wouldLogShutdown := l.start != nil // a controller that logs its startup, and so had to be killed
+		if took := exit.LastAt.Sub(l.stopRequest.LastAt); took < 0 || took > limit || wouldLogShutdown {
 			return
 		}
 	}
 
-	l.Exit = ExitClean
-	l.End = l.StopRequest
-	l.Shutdown = l.StopRequest
-	l.StoppedSilently = true
+	l.exit = ExitClean
+	l.end = l.stopRequest
+	l.shutdown = l.stopRequest
+	l.stoppedSilently = true
 }
 
 // findFinalStop sets the FinalStop of the last process. Such a stop has no request, because no process runs. systemd
 // also stops a unit before it restarts it, but logs that it will.
 func (l *Lifetime) findFinalStop(matches []*event.Match) {
-	exit := cmp.Or(l.ExitReport, l.firstCrashLine) // a signal such as SIGSEGV counts as a crash
-	if l.Launch == nil || exit == nil || l.StoppedSilently {
+	exit := cmp.Or(l.exitReport, l.firstCrashLine) // a signal such as SIGSEGV counts as a crash
+	if l.launch == nil || exit == nil || l.stoppedSilently {
 		return
 	}
 
@@ -131,8 +127,8 @@ func (l *Lifetime) findFinalStop(matches []*event.Match) {
 		}
 	}
 
-	endsLog := stop != nil && stop.LastAt.Equal(end) && end.After(l.Launch.LastAt)
+	endsLog := stop != nil && stop.LastAt.Equal(end) && end.After(l.launch.LastAt)
 	if endsLog && end.After(scheduled) && !scheduled.After(exit.LastAt) {
-		l.FinalStop = lastRepeat(stop)
+		l.finalStop = lastRepeat(stop)
 	}
 }

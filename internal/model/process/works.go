@@ -32,7 +32,7 @@ func JudgeRun(run, longest time.Duration) subject.Condition {
 // a refused start. Every turn of a loop may do some work, so only staying up ends one.
 func (l *Lifetime) Condition(hasWorked bool) subject.Condition {
 	switch {
-	case l.Failed:
+	case l.failed:
 		return subject.Failing
 	case hasWorked && l.OpenLoop() == nil:
 		return subject.Working
@@ -46,7 +46,7 @@ func (l *Lifetime) Condition(hasWorked bool) subject.Condition {
 
 // IsEndedByRun reports whether the failure of a process is over if the next one did some work and ran for so long.
 func (l *Lifetime) IsEndedByRun(run time.Duration) bool {
-	return l.Loop == nil || JudgeRun(run, l.Loop.longestRun) == subject.Working
+	return l.loop == nil || JudgeRun(run, l.loop.longestRun) == subject.Working
 }
 
 // hasOutlived reports whether a process ends a loop, by staying up or by getting past the fault behind it.

@@ -61,10 +61,10 @@ func Frequent(n *nodes.Node, since time.Time) (diagnosis.Restarts, bool) {
 func listRestarts(n *nodes.Node) (all []restart) {
 	for i, next := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
 		prev := n.Lifetimes[i]
-		wasStopped := prev.Exit == process.ExitSilent && prev.StopRequest != nil
+		wasStopped := prev.Exit() == process.ExitSilent && prev.StopRequest() != nil
 		all = append(all, restart{
-			at: next.From, unseen: prev.Exit == process.ExitInGap,
-			orderly: prev.Exit == process.ExitClean || prev.Exit == process.ExitSnapshot || wasStopped,
+			at: next.From(), unseen: prev.Exit() == process.ExitInGap,
+			orderly: prev.Exit() == process.ExitClean || prev.Exit() == process.ExitSnapshot || wasStopped,
 		})
 	}
 	return all

@@ -65,9 +65,9 @@ func addStartFacts(set *nodes.Set, n *nodes.Node, l *process.Lifetime, start sub
 	if l != n.Lifetimes[0] { // a recovery must be later than the last failure
 		set.AddFact(fact.StayedUp, n.Name, start.At.Add(1), nil, l.StartOrLaunch())
 	}
-	if l.Start != nil {
-		captures := nodes.Fields("id", n.ID, "for", textutil.ParsableDuration(l.To.Sub(l.From)))
-		set.AddFact(fact.CameUp, n.Name, l.From, captures, l.Start, start.Line)
+	if l.Start() != nil {
+		captures := nodes.Fields("id", n.ID, "for", textutil.ParsableDuration(l.To().Sub(l.From())))
+		set.AddFact(fact.CameUp, n.Name, l.From(), captures, l.Start(), start.Line)
 	}
 }
 
@@ -81,16 +81,16 @@ type workOf struct {
 // process, or else the start. A process whose start is not logged ends no failure.
 func (n workOf) signOfStart(l *process.Lifetime) (subject.Sign, bool) {
 	start := l.StartOrLaunch()
-	if start == nil || l.Failed {
+	if start == nil || l.Failed() {
 		return subject.Sign{}, false
 	}
 
 	work := n.first(l)
-	sign := subject.Sign{Condition: l.Condition(work != nil), At: l.From, Line: start}
-	if first := n.MatchesBetween(l.From, start.At); len(first) > 0 && first[0].Level == event.LevelUnknown {
+	sign := subject.Sign{Condition: l.Condition(work != nil), At: l.From(), Line: start}
+	if first := n.MatchesBetween(l.From(), start.At); len(first) > 0 && first[0].Level == event.LevelUnknown {
 		sign.At = start.At // the lifetime begins with a supervisor's lines, such as a refusal to start it
 	}
-	justBefore := n.MatchesBetween(l.From.Add(-event.Related), l.From)
+	justBefore := n.MatchesBetween(l.From().Add(-event.Related), l.From())
 	if l == n.LastLifetime() && slices.ContainsFunc(justBefore, continuesPodLoop) {
 		sign.Condition = subject.Failing
 	}
@@ -101,7 +101,7 @@ func (n workOf) signOfStart(l *process.Lifetime) (subject.Sign, bool) {
 		sign.Line, sign.Says = work, n.Name+" worked again"
 	case sign.Condition == subject.Working:
 		sign.Says = n.Name + " ran for " + ran + " after its start"
-	case l.Exit == process.ExitClean || l.FinalStop != nil:
+	case l.Exit() == process.ExitClean || l.FinalStop() != nil:
 		sign.Condition, sign.Says = subject.Unknown, n.Name+" was stopped before it had been seen to work"
 	case sign.Condition == subject.Failing:
 		sign.Says = n.Name + " keeps exiting"
@@ -115,24 +115,24 @@ func (n workOf) signOfStart(l *process.Lifetime) (subject.Sign, bool) {
 
 // first returns the first line in which a process completes its startup, connects or serves a dial, or nil.
 func (n workOf) first(l *process.Lifetime) *event.Match {
-	if l.NeverRan {
+	if l.NeverRan() {
 		return nil
 	}
 
-	for _, s := range n.Connections.After(l.From.Add(-1)) {
-		if s.Time.After(l.Ended.At) {
+	for _, s := range n.Connections.After(l.From().Add(-1)) {
+		if s.Time.After(l.Ended().At) {
 			break
 		}
 		if s.State == connection.Up && s.Witness == "" {
 			return s.SuccessLine(n.Name)
 		}
 	}
-	for _, m := range n.MatchesBetween(l.From, l.Ended.At) {
+	for _, m := range n.MatchesBetween(l.From(), l.Ended().At) {
 		if raftlog.ShowsStartupComplete(m) {
 			return m.Quotable()
 		}
 	}
-	if at, ok := health.FirstBetween(n.dials(), l.From, l.Ended.At); ok {
+	if at, ok := health.FirstBetween(n.dials(), l.From(), l.Ended().At); ok {
 		return &event.Match{Node: n.Name, Source: l.StartOrLaunch().Source, At: at, LastAt: at, Count: 1}
 	}
 	return nil

@@ -68,7 +68,7 @@ func TestReturned_RouterRestartsCleanly(t *testing.T) {
 		if got := logtest.FactNodes(s, "killed"); got != "" {
 			t.Errorf("%s: killed on %q", name, got)
 		}
-		if n := s.Nodes[0]; n.HasController && n.Lifetimes[0].Start == nil || name == "starts after a controller" && len(n.Lifetimes) != 1 {
+		if n := s.Nodes[0]; n.HasController && n.Lifetimes[0].Start() == nil || name == "starts after a controller" && len(n.Lifetimes) != 1 {
 			t.Errorf("%s: %d runs", name, len(n.Lifetimes))
 		}
 	}

@@ -19,7 +19,7 @@ func (f *finder) addStuckStartFacts(n *nodes.Node) {
 	end := f.set.End()
 	processOf := map[*event.Match]int{} // by startup line
 	for k, l := range n.Lifetimes {
-		processOf[l.Start] = k
+		processOf[l.Start()] = k
 	}
 
 	hadOpened := false // some line so far shows open storage
@@ -83,18 +83,19 @@ func (f *finder) runsInOtherLog(n *nodes.Node, start *event.Match) bool {
 // node's k-th process, although the previous process had not logged an exit. That means something only if the previous
 // process logged that it opened its storage, which a standalone controller does not.
 func logContinuesWithoutExit(n *nodes.Node, k int) bool {
-	return k > 0 && n.Lifetimes[k-1].Exit == process.ExitSilent &&
-		n.Matches[len(n.Matches)-1].At.Sub(n.Lifetimes[k].Start.At) > process.MaxStorageOpenDelay
+	return k > 0 && n.Lifetimes[k-1].Exit() == process.ExitSilent &&
+		n.Matches[len(n.Matches)-1].At.Sub(n.Lifetimes[k].Start().At) > process.MaxStorageOpenDelay
 }
 
 // previousProcessSurvived reports whether the process before the node's k-th was still running when that started: it
 // logged no exit, and its peers never lost contact with it.
 func (f *finder) previousProcessSurvived(n *nodes.Node, k int) bool {
-	if k == 0 || n.Lifetimes[k].Start == nil {
+	if k == 0 || n.Lifetimes[k].Start() == nil {
 		return false
 	}
 	before := n.Lifetimes[k-1]
-	return before.Exit == process.ExitSilent && before.Loop == nil && f.raft.PeerViewOfExit(n, k-1).NeverLostContact()
+	return before.Exit() == process.ExitSilent && before.Loop() == nil &&
+		f.raft.PeerViewOfExit(n, k-1).NeverLostContact()
 }
 
 // showStorageOpened reports whether any of the matches shows that a process opened its Raft storage.

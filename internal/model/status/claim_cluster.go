@@ -98,8 +98,8 @@ func (c claimCheck) returnAfterInitialization() *Refutation {
 
 	restored := c.runsWithRoutersFrom(data.Emptied)
 	for l := range c.laterRuns() {
-		if restored[l] && c.hist.GenerationAt(c.name, l.To) == data {
-			return c.shownBy(l.From, "started with its earlier data", l.Start)
+		if restored[l] && c.hist.GenerationAt(c.name, l.To()) == data {
+			return c.shownBy(l.From(), "started with its earlier data", l.Start())
 		}
 	}
 	return nil

@@ -32,7 +32,7 @@ func (h Host) stateIn(hist *history.History, since time.Time) (state subject.Sig
 	}
 
 	if n := hist.Node(h.Node); state.Line == nil && n != nil && n.LastLifetime() != nil {
-		if stop := n.LastLifetime().Shutdown; stop != nil && stop.At.After(since) {
+		if stop := n.LastLifetime().Shutdown(); stop != nil && stop.At.After(since) {
 			return subject.Works(stop, h.Node+" was shut down")
 		}
 	}

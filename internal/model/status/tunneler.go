@@ -40,14 +40,14 @@ func (t Tunneler) stateIn(hist *history.History, since time.Time) subject.Sign {
 	l := n.LastLifetime()
 	if AwaitsController(n) {
 		isFailure := func(m *event.Match) bool { return m.Level >= event.LevelWarning && m.LastAt.After(since) }
-		if !slices.ContainsFunc(n.MatchesBetween(l.From, nodes.Never), isFailure) { // it has only just started
+		if !slices.ContainsFunc(n.MatchesBetween(l.From(), nodes.Never), isFailure) { // it has only just started
 			return subject.Sign{}
 		}
 		return subject.Fails(l.StartLine(), t.Node+" has not authenticated since it last started")
 	}
 
 	var lost subject.Sign
-	for _, span := range n.Connections.After(l.From.Add(-1)).OfKind(diagnosis.EdgeRouter) {
+	for _, span := range n.Connections.After(l.From().Add(-1)).OfKind(diagnosis.EdgeRouter) {
 		if !span.Until.IsZero() {
 			continue
 		}
@@ -72,7 +72,7 @@ func (t Tunneler) stateIn(hist *history.History, since time.Time) subject.Sign {
 // shutdown since.
 func AwaitsController(n *nodes.Node) bool {
 	l := n.LastLifetime()
-	if n.Kind() == diagnosis.Controller || l == nil || l.StartLine() == nil || l.Shutdown != nil {
+	if n.Kind() == diagnosis.Controller || l == nil || l.StartLine() == nil || l.Shutdown() != nil {
 		return false
 	}
 	return !n.Quiet && !n.ConnectedSinceLastStart()

@@ -89,8 +89,8 @@ func (v *Views) unloggedControlChannels(
 		up.Kind = diagnosis.ControlChannel
 		up.Peer = peer.Name
 		up.Time = n.First
-		if run := n.LifetimeAt(at); run != nil && run.LastStartupLine != nil {
-			up.Time = run.From
+		if run := n.LifetimeAt(at); run != nil && run.LastStartupLine() != nil {
+			up.Time = run.From()
 		}
 
 		link := diagnosis.Link{Kind: up.Kind, Peer: up.Peer}

@@ -130,9 +130,9 @@ func (v *Views) peerBack(l loss) time.Time {
 	if peer := v.Node(l.Peer); peer != nil {
 		runs := peer.LoggedLifetimes()
 		for i := 1; i < len(runs); i++ {
-			if r := runs[i]; !r.Failed && r.From.After(l.Last.Add(-raftlog.MaxListenDelay)) &&
-				runs[i-1].To.Before(l.Last.Add(event.Nearby)) {
-				return r.From
+			if r := runs[i]; !r.Failed() && r.From().After(l.Last.Add(-raftlog.MaxListenDelay)) &&
+				runs[i-1].To().Before(l.Last.Add(event.Nearby)) {
+				return r.From()
 			}
 		}
 	}
@@ -161,8 +161,8 @@ func (v *Views) peerExit(l loss) int {
 	runs := peer.LoggedLifetimes()
 	for i, r := range slices.Backward(runs) {
 		last := i == len(runs)-1
-		if r.To.Before(l.Time.Add(raftlog.MaxDetectionTime)) && (!last || r.End != nil) {
-			if last || runs[i+1].From.After(l.Time.Add(-raftlog.MaxListenDelay)) {
+		if r.To().Before(l.Time.Add(raftlog.MaxDetectionTime)) && (!last || r.End() != nil) {
+			if last || runs[i+1].From().After(l.Time.Add(-raftlog.MaxListenDelay)) {
 				return i
 			}
 			break

@@ -27,8 +27,8 @@ func (v *Views) stuckStarts() map[*event.Match]bool {
 func (l *momentList) addProcesses(n *nodes.Node, stuck map[*event.Match]bool) {
 	var loop *process.CrashLoop
 	for i, run := range n.Lifetimes {
-		if run.Loop != nil && run.Loop == loop {
-			if run.Crashes() == 0 && !run.NeverRan { // the latest turn is still running
+		if run.Loop() != nil && run.Loop() == loop {
+			if run.Crashes() == 0 && !run.NeverRan() { // the latest turn is still running
 				l.addStart(n, i)
 			}
 			continue
@@ -37,14 +37,14 @@ func (l *momentList) addProcesses(n *nodes.Node, stuck map[*event.Match]bool) {
 		if !run.IsFailedStart() {
 			l.addStart(n, i)
 		}
-		if run.Loop == nil {
-			if run.Exit != process.ExitSilent || i+1 == len(n.Lifetimes) || !stuck[n.Lifetimes[i+1].Start] {
+		if run.Loop() == nil {
+			if run.Exit() != process.ExitSilent || i+1 == len(n.Lifetimes) || !stuck[n.Lifetimes[i+1].Start()] {
 				l.addExit(n, run)
 			}
 			continue
 		}
 
-		loop = run.Loop
+		loop = run.Loop()
 		l.add(alarming, loop.From, n.Name, describeLoop(loop, loop.From), loop.Line).Kind = diagnosis.ProcessExited
 	}
 }
@@ -52,9 +52,9 @@ func (l *momentList) addProcesses(n *nodes.Node, stuck map[*event.Match]bool) {
 // addStart adds the start of the node's i-th process, if the log shows it.
 func (l *momentList) addStart(n *nodes.Node, i int) {
 	run := n.Lifetimes[i]
-	line := cmp.Or(run.Start, run.Launch)
+	line := cmp.Or(run.Start(), run.Launch())
 	if line == nil && !n.HasController {
-		line = run.FirstLine
+		line = run.FirstLine()
 	}
 	if line == nil {
 		return
@@ -64,32 +64,32 @@ func (l *momentList) addStart(n *nodes.Node, i int) {
 	what := "started"
 	if i > 0 {
 		what = "restarted"
-		if since := n.Periods.At(run.From.Add(-1)).AwaySince; !since.IsZero() && run.From.After(since) &&
-			n.Lifetimes[i-1].Exit != process.ExitInGap {
-			what += " after " + textutil.ParsableDuration(run.From.Sub(since))
+		if since := n.Periods.At(run.From().Add(-1)).AwaySince; !since.IsZero() && run.From().After(since) &&
+			n.Lifetimes[i-1].Exit() != process.ExitInGap {
+			what += " after " + textutil.ParsableDuration(run.From().Sub(since))
 		}
 	}
 
 	switch {
 	case i == 0 && !n.HasController:
 		weight = detail
-	case i > 0 && n.HasController && n.Lifetimes[i-1].Exit != process.ExitClean:
+	case i > 0 && n.HasController && n.Lifetimes[i-1].Exit() != process.ExitClean:
 		weight = notable
 	}
 
-	if run.Version != "" && run.Version != "v0.0.0" {
-		what += " (" + run.Version + ")"
+	if run.Version() != "" && run.Version() != "v0.0.0" {
+		what += " (" + run.Version() + ")"
 	}
 	l.add(weight, line.At, n.Name, what, line).Kind = diagnosis.ProcessStarted
 }
 
 // addExit adds the exit of a process, if the logs show it.
 func (l *momentList) addExit(n *nodes.Node, run *process.Lifetime) {
-	end := run.Ended
+	end := run.Ended()
 	weight := alarming
 	what := describeExit(run)
 	switch {
-	case run.Exit == process.ExitInGap, end.State == "" && run == n.LastLifetime():
+	case run.Exit() == process.ExitInGap, end.State == "" && run == n.LastLifetime():
 		return
 	case end.State == "" && !n.HasController: // many clients never log a shutdown
 		return
@@ -117,7 +117,7 @@ func (l *momentList) addExit(n *nodes.Node, run *process.Lifetime) {
 func (l *momentList) addAbsences(n *nodes.Node) {
 	var before process.Period
 	for _, p := range n.Periods {
-		isNews := p.Process != nil && p.Process == n.LastLifetime() && p.Process.Ended.State == "" &&
+		isNews := p.Process != nil && p.Process == n.LastLifetime() && p.Process.Ended().State == "" &&
 			p.Basis == process.Inferred && p.State != before.State
 		switch {
 		case isNews && p.State == diagnosis.MemberCrashed:

@@ -92,10 +92,10 @@ func (v *Views) isSetup(m *event.Match) bool {
 func versionChanges(n *nodes.Node) (all []Operation) {
 	former := ""
 	for _, l := range n.Lifetimes {
-		if line := l.StartLine(); line != nil && former != "" && l.Version != "" && l.Version != former {
-			all = append(all, Operation{Line: line, What: "changed from version " + former + " to " + l.Version})
+		if line := l.StartLine(); line != nil && former != "" && l.Version() != "" && l.Version() != former {
+			all = append(all, Operation{Line: line, What: "changed from version " + former + " to " + l.Version()})
 		}
-		former = cmp.Or(l.Version, former)
+		former = cmp.Or(l.Version(), former)
 	}
 	return all
 }

@@ -141,10 +141,10 @@ func describeDown(p process.Period, n *nodes.Node, at time.Time) string {
 	switch {
 	case next == nil:
 		return why
-	case next.NeverRan:
-		return why + "; failed to start again" + timePhrase(next.StartLine(), next.From, at)
+	case next.NeverRan():
+		return why + "; failed to start again" + timePhrase(next.StartLine(), next.From(), at)
 	}
-	return why + "; restarted at " + timeSeenFrom(next.From, at)
+	return why + "; restarted at " + timeSeenFrom(next.From(), at)
 }
 
 // describeUnknown says why the logs do not show whether a node runs. n is nil if its log was not provided.
@@ -160,7 +160,7 @@ func describeUnknown(p process.Period, n *nodes.Node, at time.Time) string {
 		return "log not provided"
 	case p.Process != nil:
 		return "logged nothing from " + timeSeenFrom(p.LastSeen, at) + " until it restarted at " +
-			timeSeenFrom(n.LifetimeAfter(p.Process).From, at)
+			timeSeenFrom(n.LifetimeAfter(p.Process).From(), at)
 	case at.Before(n.First):
 		return "log starts at " + timeSeenFrom(n.First, at)
 	}
@@ -184,11 +184,11 @@ func describeExit(l *process.Lifetime) string {
 	switch {
 	case l.IsFailedStart():
 		return "failed to start"
-	case l.StoppedSilently:
+	case l.StoppedSilently():
 		return stoppedOnRequest
-	case l.Exit == process.ExitInGap || l.End != nil && l.Ended.Line == l.End:
-		return exitDescriptions[l.Exit]
-	case l.Ended.State == "" && l.Exit == process.ExitLogEnd:
+	case l.Exit() == process.ExitInGap || l.End() != nil && l.Ended().Line == l.End():
+		return exitDescriptions[l.Exit()]
+	case l.Ended().State == "" && l.Exit() == process.ExitLogEnd:
 		return "exited without logging a shutdown; peers got connection refused"
 	}
 	return "exited without logging a shutdown"

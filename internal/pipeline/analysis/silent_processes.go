@@ -22,12 +22,12 @@ const minMissedLines = 5
 func silentProcessLimitations(all []*nodes.Node, sources []diagnosis.Source) (limits []diagnosis.Limitation) {
 	for _, n := range all {
 		run := n.LastLifetime()
-		if run == nil || run.Ended.State != "" || !n.WatchedUntil.After(n.Last) {
+		if run == nil || run.Ended().State != "" || !n.WatchedUntil.After(n.Last) {
 			continue
 		}
 
 		// A timer that ended before the other lines did was turned off, as is that of a disabled identity.
-		last, period := lastPeriodicLine(n.MatchesBetween(run.From, n.Last))
+		last, period := lastPeriodicLine(n.MatchesBetween(run.From(), n.Last))
 		silence := n.WatchedUntil.Sub(event.Later(n.Last, lastWaking(n, sources)))
 		if period == 0 || n.Last.Sub(last) > period+event.Nearby || silence < minMissedLines*period {
 			continue

@@ -53,7 +53,7 @@ func Dump(s *history.History) string {
 		out += fmt.Sprintf("node %s %s %v %s-%s %d lines %d applied\n",
 			n.Name, n.ID, n.Sources, n.First, n.Last, len(n.Matches), len(n.Streams[0].Applied))
 		for _, r := range n.Lifetimes {
-			out += fmt.Sprintf("run %s-%s %s\n", r.From, r.To, r.Exit)
+			out += fmt.Sprintf("run %s-%s %s\n", r.From(), r.To(), r.Exit())
 		}
 	}
 	for _, f := range s.Facts {

@@ -190,5 +190,5 @@ func (s *ranking) followsStart(node string, at time.Time, d time.Duration) bool 
 	}
 
 	l := n.LifetimeAt(at.Add(event.Simultaneous))
-	return l != nil && l.StartLine() != nil && at.Sub(l.From) <= d
+	return l != nil && l.StartLine() != nil && at.Sub(l.From()) <= d
 }

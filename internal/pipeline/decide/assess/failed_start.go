@@ -18,7 +18,7 @@ func (c *Open) failedStarts() (lines []*event.Match) {
 			continue
 		}
 
-		started := n.LastLifetime().From
+		started := n.LastLifetime().From()
 		attempts := generic.Filter(n.MatchesBetween(started, nodes.Never),
 			func(m *event.Match) bool { return c.isUnansweredAttempt(m, started) })
 		// Retries back off to five minutes. Before or after a longer silence, the log may only lack a success line.

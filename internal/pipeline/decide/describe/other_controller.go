@@ -25,7 +25,7 @@ func noteOtherController(d *diagnosis.Diagnosis, c *finding.Linked) {
 	}
 
 	var connected *event.Match
-	for _, m := range n.MatchesBetween(n.LastLifetime().From, n.Last) {
+	for _, m := range n.MatchesBetween(n.LastLifetime().From(), n.Last) {
 		if host := m.Capture(answeredBy); host != "" && !strings.EqualFold(host, failing) {
 			connected = m
 		}

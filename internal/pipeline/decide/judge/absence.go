@@ -62,5 +62,5 @@ func (j *judge) ranAgainThroughout(absence *event.Match, faultEnd time.Time) boo
 		return false
 	}
 	restarted := n.LifetimeAt(faultEnd)
-	return restarted != nil && restarted.From.Equal(faultEnd) && n.RanThroughout(faultEnd, absence.LastAt)
+	return restarted != nil && restarted.From().Equal(faultEnd) && n.RanThroughout(faultEnd, absence.LastAt)
 }

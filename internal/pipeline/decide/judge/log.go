@@ -56,7 +56,7 @@ func (j *judge) addStartsAndPauses(l *health.Log, node string) {
 func startsAndDowntimes(all []*process.Lifetime) (starts []time.Time, downtimes []health.Outage) {
 	var shutdown *event.Match // the first since the last start
 	for _, l := range all {
-		if first := cmp.Or(l.FirstLine, l.StartLine()); isDatedStart(first) {
+		if first := cmp.Or(l.FirstLine(), l.StartLine()); isDatedStart(first) {
 			down := health.Outage{From: first.At.Add(-first.Silence), Last: first.At}
 			if shutdown != nil {
 				down.From = shutdown.At
@@ -67,13 +67,13 @@ func startsAndDowntimes(all []*process.Lifetime) (starts []time.Time, downtimes 
 			shutdown = nil
 
 			// The end of the startup also clears a failure that was logged during it.
-			if last := l.LastStartupLine; last != first && isDatedStart(last) {
+			if last := l.LastStartupLine(); last != first && isDatedStart(last) {
 				starts = append(starts, last.At)
 			}
 		}
 
-		if shutdown == nil && l.Shutdown != nil && !l.Shutdown.At.IsZero() {
-			shutdown = l.Shutdown
+		if shutdown == nil && l.Shutdown() != nil && !l.Shutdown().At.IsZero() {
+			shutdown = l.Shutdown()
 		}
 	}
 	return starts, downtimes

@@ -149,10 +149,10 @@ func (s search) endNearOnset() time.Time {
 	for _, l := range s.node.Lifetimes {
 		var end time.Time
 		switch {
-		case l.Exit == process.ExitClean && l.End != nil:
-			end = cmp.Or(s.History.LastShutdown(s.node.Name, l.End.At.Add(1)), l.End).At.Add(-reactionTime)
-		case l.End != nil:
-			end = l.End.At
+		case l.Exit() == process.ExitClean && l.End() != nil:
+			end = cmp.Or(s.History.LastShutdown(s.node.Name, l.End().At.Add(1)), l.End()).At.Add(-reactionTime)
+		case l.End() != nil:
+			end = l.End().At
 		}
 		if s.g.start.Sub(end) <= lag && end.Sub(s.g.start) <= event.Simultaneous {
 			return end
@@ -212,7 +212,7 @@ func (s search) isFirstTime(a *survey.Appearance) bool {
 	}
 	if stop := s.History.LastShutdown(s.node.Name, a.Line.At.Add(1)); stop != nil {
 		l := s.node.LifetimeAt(a.Line.At)
-		isOfNextProcess := l != nil && l.Launch != nil && l.Shutdown != stop
+		isOfNextProcess := l != nil && l.Launch() != nil && l.Shutdown() != stop
 		if a.Line.At.Sub(stop.At) <= startupWindow && !isOfNextProcess {
 			return false
 		}
@@ -224,8 +224,8 @@ func (s search) isFirstTime(a *survey.Appearance) bool {
 func (s search) reactsToRestart(m *event.Match) bool {
 	return slices.ContainsFunc(s.History.Nodes, func(other *nodes.Node) bool {
 		return other != s.node && slices.ContainsFunc(other.Lifetimes, func(l *process.Lifetime) bool {
-			started := l.FirstLine != nil && !m.At.Before(l.From) && m.At.Sub(l.From) <= startupWindow
-			stopped := l.End != nil && m.At.Sub(l.End.At).Abs() <= event.Simultaneous
+			started := l.FirstLine() != nil && !m.At.Before(l.From()) && m.At.Sub(l.From()) <= startupWindow
+			stopped := l.End() != nil && m.At.Sub(l.End().At).Abs() <= event.Simultaneous
 			return stopped || started && m.Level < event.LevelWarning
 		})
 	})

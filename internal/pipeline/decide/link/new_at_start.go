@@ -161,12 +161,12 @@ func (n *network) newAtStart(g *group) (all []finding.Circumstance) {
 		}
 
 		for _, l := range node.StartedBetween(g.start.Add(-event.Related), g.start.Add(event.Nearby)) {
-			isAtOnset := g.start.Sub(l.From) <= event.Nearby // an address matters only once a peer dials it
-			if c := node.VersionChangeAt(l.From); isAtOnset && c != nil && c.From != "" && c.Start == l.StartLine() {
+			isAtOnset := g.start.Sub(l.From()) <= event.Nearby // an address matters only once a peer dials it
+			if c := node.VersionChangeAt(l.From()); isAtOnset && c != nil && c.From != "" && c.Start == l.StartLine() {
 				add("new-version", c.From, c.To, nil)
 			}
 
-			old, now := advertised(node, time.Time{}, l.From.Add(-1)), advertised(node, l.From, l.To)
+			old, now := advertised(node, time.Time{}, l.From().Add(-1)), advertised(node, l.From(), l.To())
 			isKept := func(m *event.Match) bool { return addressOf(m) == addressOf(old[len(old)-1]) }
 			if len(old) > 0 && len(now) > 0 && !slices.ContainsFunc(now, isKept) {
 				add(newAddress, addressOf(old[len(old)-1]), addressOf(now[0]), now[0])

@@ -123,7 +123,7 @@ func isClient(node *nodes.Node) bool {
 func (n *network) firstWork(node *nodes.Node, after time.Time) *event.Match {
 	isFresh := func(at time.Time) bool { // much later, the work of the same process says nothing
 		l := node.LifetimeAt(at)
-		return at.Sub(after) <= event.Nearby || l != nil && l.From.After(after)
+		return at.Sub(after) <= event.Nearby || l != nil && l.From().After(after)
 	}
 
 	connects := func(s *health.Span) bool { return isFresh(s.Time) && isOfLayer(s, diagnosis.ProcessLayer) }
@@ -191,7 +191,7 @@ func (n *network) unlessRetired(e health.Recovery, failed time.Time, hasStandIn 
 	node := n.History.Node(e.Name)
 	isLoggedClient := node != nil && isClient(node) && node.LastLifetime() != nil
 	if isLoggedClient && (hasStandIn || !n.Dials.IsHost(e.Name)) {
-		if stop := node.LastLifetime().Shutdown; stop != nil && stop.At.After(failed) {
+		if stop := node.LastLifetime().Shutdown(); stop != nil && stop.At.After(failed) {
 			e.Status, e.Line, e.Says = health.Retired, stop, e.Name+" was shut down"
 		}
 	}

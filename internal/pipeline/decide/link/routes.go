@@ -145,10 +145,10 @@ func (n *network) findRoutes(edges []finding.Edge, isOngoing, isCommand bool) (r
 // endsInFailedStart reports whether the process that logged an attempt had just started, and then exited with an error.
 func (n *network) endsInFailedStart(attempt *event.Match) bool {
 	l := n.History.PeriodsOf(attempt.Node).At(attempt.At).Process
-	if l == nil || l.End == nil || l.Exit == process.ExitClean || l.StartLine() == nil {
+	if l == nil || l.End() == nil || l.Exit() == process.ExitClean || l.StartLine() == nil {
 		return false
 	}
-	return l.End.At.Sub(l.From) <= together
+	return l.End().At.Sub(l.From()) <= together
 }
 
 // splitByError returns one route for each error among the ordered lines of a connection. One attempt can leave several

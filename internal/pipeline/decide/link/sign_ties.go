@@ -84,7 +84,7 @@ func (s *signSearch) wasRunningAt(id string, at time.Time) bool {
 	}
 
 	l := node.LifetimeAt(at)
-	return l != nil && at.Sub(l.From) >= event.Nearby && l.Ended.At.After(at)
+	return l != nil && at.Sub(l.From()) >= event.Nearby && l.Ended().At.After(at)
 }
 
 // isAffected reports whether a Raft ID is that of a node of the finding.

@@ -28,16 +28,16 @@ func (s search) startOf(m *event.Match) *process.Lifetime {
 }
 
 // isStartLogged reports whether the log includes the startup of a process.
-func isStartLogged(l *process.Lifetime) bool { return l.FirstLine != nil || l.Start != nil }
+func isStartLogged(l *process.Lifetime) bool { return l.FirstLine() != nil || l.Start() != nil }
 
 // starts returns the node's process that started at the onset of the incident, and the last process that started well
 // before. Either may be nil.
 func (s search) starts() (latest, previous *process.Lifetime) {
 	for _, l := range generic.Filter(s.node.Lifetimes, isStartLogged) {
 		switch {
-		case s.g.start.Sub(l.From) > event.Related:
+		case s.g.start.Sub(l.From()) > event.Related:
 			previous = l
-		case l.From.Sub(s.g.start) <= event.Simultaneous || s.stoppedAtOnset(s.node.Name, l.From, s.g):
+		case l.From().Sub(s.g.start) <= event.Simultaneous || s.stoppedAtOnset(s.node.Name, l.From(), s.g):
 			latest = l
 		}
 	}
@@ -46,7 +46,7 @@ func (s search) starts() (latest, previous *process.Lifetime) {
 
 // startupOf returns the messages that appeared during the startup of a process.
 func (s search) startupOf(l *process.Lifetime) []*survey.Appearance {
-	return s.between(l.From, l.From.Add(startupWindow))
+	return s.between(l.From(), l.From().Add(startupWindow))
 }
 
 // differentStart returns the lines of the latest startup that a good startup lacked, or had with other addresses or
@@ -59,12 +59,12 @@ func (s search) differentStart() (clues []finding.Clue) {
 	}
 
 	next := s.repairingStart()
-	isNewVersion := s.node.VersionChangeAt(latest.From) != nil
+	isNewVersion := s.node.VersionChangeAt(latest.From()) != nil
 	for _, a := range s.startupOf(latest) {
 		c := finding.Clue{Kind: finding.DifferentStart, Line: a.Line, Type: a.Type}
 		good := a.Previous
 		if good == nil && previous == nil && next != nil {
-			good = s.appearanceAt(a.Type, next.From)
+			good = s.appearanceAt(a.Type, next.From())
 		}
 		if good != nil && s.startOf(good.Line) != nil && s.hasOtherSettings(a.Line, good.Line) {
 			c.Former = good.Line
@@ -107,7 +107,7 @@ func (s search) repairingStart() *process.Lifetime {
 	}
 
 	for _, l := range slices.Backward(s.node.StartedBetween(from, to.Add(event.Simultaneous))) {
-		if isStartLogged(l) && !l.NeverRan {
+		if isStartLogged(l) && !l.NeverRan() {
 			return l
 		}
 	}
@@ -175,13 +175,13 @@ func (s search) missingAtStart() []finding.Clue {
 		return nil
 	}
 
-	if s.node.VersionChangeAt(latest.From) != nil { // each version logs other lines
+	if s.node.VersionChangeAt(latest.From()) != nil { // each version logs other lines
 		return nil
 	}
 
 	logged := map[string]bool{}
 	for _, a := range s.log.Appearances {
-		logged[a.Type] = logged[a.Type] || latest.From.Sub(a.Until) < event.KindPeriod*time.Second
+		logged[a.Type] = logged[a.Type] || latest.From().Sub(a.Until) < event.KindPeriod*time.Second
 	}
 
 	for _, a := range s.startupOf(previous) {

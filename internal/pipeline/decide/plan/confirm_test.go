@@ -23,7 +23,7 @@ func TestConfirmation(t *testing.T) {
 		}
 	}
 	isPanic := func(d *draft) {
-		d.nodes[0].State, d.Finding.Lines = diagnosis.MemberCrashed, list(d.history.Node("c1").LastLifetime().End)
+		d.nodes[0].State, d.Finding.Lines = diagnosis.MemberCrashed, list(d.history.Node("c1").LastLifetime().End())
 	}
 	const hosted = "failed 5; dial@t2 0 at=host went=ok service=s1"
 

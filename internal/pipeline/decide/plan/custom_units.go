@@ -13,8 +13,8 @@ func (a *stepAdapter) detectUnits(history *history.History) {
 	for _, n := range history.Nodes {
 		units := n.Units()
 		for _, l := range slices.Backward(n.Lifetimes) {
-			if len(units) > 1 && l.ExitReport != nil {
-				units = generic.Filter(units, func(u string) bool { return strings.Contains(l.ExitReport.Text, u+".service") })
+			if exit := l.ExitReport(); exit != nil && len(units) > 1 {
+				units = generic.Filter(units, func(u string) bool { return strings.Contains(exit.Text, u+".service") })
 			}
 		}
 		if len(units) == 1 {

@@ -93,7 +93,7 @@ func (d *draft) hasNode(passes func(diagnosis.Node) bool) bool {
 
 func (d *draft) neverRan(node diagnosis.Node) bool {
 	n := d.Finding.Scope.History.Node(node.Name)
-	return n != nil && n.LastLifetime() != nil && n.LastLifetime().NeverRan
+	return n != nil && n.LastLifetime() != nil && n.LastLifetime().NeverRan()
 }
 
 // failsToLaunch reports whether the finding's operation failed on a node whose process had already exited, as it does
@@ -120,7 +120,7 @@ func (d *draft) hasCrashLine(node diagnosis.Node) bool {
 	for _, run := range n.Lifetimes {
 		if first := run.CrashLine(); first != nil {
 			reports[first.Position()] = true
-			reports[run.Ended.Line.Position()] = true
+			reports[run.Ended().Line.Position()] = true
 		}
 	}
 
