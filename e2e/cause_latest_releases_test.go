@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -44,6 +45,40 @@ func TestLatestReleases_RouterThatShutsDownHasNotGivenUp(t *testing.T) {
 			t.Errorf("after %q: %s", line, answer)
 		}
 	}
+}
+
+func TestLatestReleases_GivingUpNeedsTheBugOrAFailedDial(t *testing.T) {
+	t.Parallel()
+	const log = `{"level":"info","msg":"starting ziti router","routerId":"r1","time":"2026-12-08T09:00:00.000Z","version":"%s"}
+{"ctrlId":"c1","level":"info","msg":"controller is no longer known, not reconnecting","time":"2026-12-08T10:00:00.000Z"}
+{"ctrlId":"c1",%s,"time":"2026-12-08T10:05:00.000Z"}
+{"level":"info","msg":"waiting","time":"2026-12-08T10:06:00.000Z"}
+`
+	const (
+		idle       = `"level":"info","msg":"waiting"`
+		registered = `"level":"info","msg":"controller registered"`
+		failedDial = `"level":"error","msg":"no controller available, cannot create circuit"`
+	)
+	for _, c := range []struct{ version, next, want string }{
+		{"v2.0.9", idle, "No problems found"},
+		{"v2.0.9", failedDial, "✘ .*router-stopped-redialing"},
+		{"v2.0.6", idle, "✘ .*router-stopped-redialing"},
+		{"v2.0.6", registered, "resolved.*router-stopped-redialing"},
+	} {
+		_, answer := answerOf(t, fmt.Sprintf(log, c.version, c.next), "-")
+		zlogtest.CheckText(t, answer, c.want, "")
+	}
+}
+
+func TestLatestReleases_RouterThatSystemdStopsHasNotGivenUp(t *testing.T) {
+	t.Parallel()
+	const log = `Dec 08 09:00:00 gw ziti[640]: {"level":"info","msg":"starting ziti router","routerId":"r1","time":"2026-12-08T09:00:00.000Z","version":"v2.0.6"}
+Dec 08 10:00:00 gw systemd[1]: Stopping ziti-router.service - OpenZiti Router...
+Dec 08 10:00:00 gw ziti[640]: {"ctrlId":"c1","level":"info","msg":"controller is no longer known, not reconnecting","time":"2026-12-08T10:00:00.003Z"}
+Dec 08 10:00:01 gw systemd[1]: Stopped ziti-router.service - OpenZiti Router.
+`
+	_, answer := answerOf(t, log, "-")
+	zlogtest.CheckText(t, answer, "gw shut down", "router-stopped-redialing")
 }
 
 func TestLatestReleases_ChannelContextHasEitherName(t *testing.T) {

@@ -30,9 +30,9 @@ signatures:
       - {text: successfully connected to controller, level: info, quote: router-connected} # router/env/ctrls.go
       - {text: 'received server hello, replying', level: info, quote: server-hello} # router/state/hello.go
       - {text: resending link states after reconnect, level: info} # router/link/link_registry.go
-      - controller registered # router/env/ctrls.go, from 2.0.4
+      - {text: controller registered, level: info} # router/env/ctrls.go, from 2.0.4
       - startup connection check passed # router/router.go, from 2.0.4
-      - control channel reconnected, re-establishing hosted services # router/xgress_edge/factory.go
+      - {text: 'control channel reconnected, re-establishing hosted services', level: info} # router/xgress_edge/factory.go
     capture:
       ctrlId: ctrlId
       endpoint: endpoint
