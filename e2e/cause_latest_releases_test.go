@@ -81,6 +81,12 @@ Dec 08 10:00:01 gw systemd[1]: Stopped ziti-router.service - OpenZiti Router.
 	zlogtest.CheckText(t, answer, "gw shut down", "router-stopped-redialing")
 }
 
+func TestLatestReleases_EarlyPrereleaseDoesNotStoreItsAddress(t *testing.T) {
+	t.Parallel()
+	_, recipe := answerOf(t, "", "rules", "show", "recipe-restart-at-address")
+	zlogtest.CheckText(t, recipe, `2\.1\.0-pre2, a restart does not store.*recipe-rebuild-at-address`, "")
+}
+
 func TestLatestReleases_ChannelContextHasEitherName(t *testing.T) {
 	t.Parallel()
 	const line = `{"KEY":"ch{ctrl/c1}->u{classic}->i{c1/Ab3x}","error":"x509: certificate signed by unknown authority",` +

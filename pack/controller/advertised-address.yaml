@@ -103,6 +103,10 @@ recipes:
         member: '{node}'
         unguarded: it is the only member
         expect: '`updated cluster member address` in its log within a minute.'
+      - do: On 2.1.0-pre1 or 2.1.0-pre2, a restart does not store the address, so rebuild the cluster from a backup instead.
+        command: zlog rules show recipe-rebuild-at-address
+        with: {node: '{node}'}
+        versions: '>=2.1'
 
   - id: recipe-rebuild-at-address
     title: Rebuild a cluster of one at a new address
