@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -85,6 +86,16 @@ func TestLatestReleases_EarlyPrereleaseDoesNotStoreItsAddress(t *testing.T) {
 	t.Parallel()
 	_, recipe := answerOf(t, "", "rules", "show", "recipe-restart-at-address")
 	zlogtest.CheckText(t, recipe, `2\.1\.0-pre2, a restart does not store.*recipe-rebuild-at-address`, "")
+}
+
+func TestLatestReleases_ServiceNameMayHaveParentheses(t *testing.T) {
+	t.Parallel()
+	const line = `(7)[2026-12-08T09:00:00.000Z]    WARN ziti-sdk:connect.c:541 connect_get_net_session_cb() ` +
+		`conn[1.4//Connecting](%s) failed to get 'Dial' session : NO_EDGE_ROUTERS_AVAILABLE(No edge routers (0) are online)`
+	for _, name := range []string{"Wiki (EU) web", "Wiki (EU)", "wiki"} {
+		_, answer := answerOf(t, fmt.Sprintf(line, name), "-")
+		zlogtest.CheckText(t, answer, "Dials to service "+regexp.QuoteMeta(name)+" fail", "")
+	}
 }
 
 func TestLatestReleases_ChannelContextHasEitherName(t *testing.T) {

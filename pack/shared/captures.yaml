@@ -8,7 +8,8 @@ captures:
   # How Docker answers for a stopped container. It passes a bare name on, and that resolver may fail.
   docker-dns: [{field: text, regex: '( on 127\.0\.0\.11:53: no such host|lookup [^\s.]+ on 127\.0\.0\.11:53: server misb)'}]
   # The C SDK's prefix, as in conn[0.4/-/Connecting](billing) or server[0.1](billing). From 1.19.2, only it has the service.
-  conn-service: [{field: msg, regex: '^(?:conn|server)\[[^\]]*\]\(([^(].*?)\) '}, {field: msg, regex: '\bservice\[(.*?)\]'}]
+  # A name may have parentheses of its own.
+  conn-service: [{field: msg, regex: '^(?:conn|server)\[[^\]]*\]\(([^(](?:[^()]|\([^()]*\))*|[^(].*?)\) '}, {field: msg, regex: '\bservice\[(.*?)\]'}]
   # A listener's bind address, which moved to `endpoint` in 1.6.21 and 2.0.6 (transport, tls/listener.go), and its port.
   listener: [{field: _context, regex: '^(\S+:\d+)$'}, {field: endpoint, regex: '^(\S+:\d+)$'}]
   listener-port: [{field: _context, regex: '^tls:.*:(\d+)$'}, {field: endpoint, regex: '^tls:.*:(\d+)$'}]
