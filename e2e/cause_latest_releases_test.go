@@ -98,6 +98,23 @@ func TestLatestReleases_ServiceNameMayHaveParentheses(t *testing.T) {
 	}
 }
 
+func TestLatestReleases_NodeIsNotAdvisedThePrereleaseThatItRuns(t *testing.T) {
+	t.Parallel()
+	const log = `{"level":"info","msg":"starting ziti-controller","time":"2026-12-08T09:00:00.000Z","version":"v%s"}
+panic: runtime error: invalid memory address or nil pointer dereference
+
+goroutine 7 [running]:
+github.com/openziti/ziti/v2/controller/handler_edge_ctrl.(*baseTunnelRequestContext).loadServiceForName(0x1)
+	github.com/openziti/ziti/v2/controller/handler_edge_ctrl/common_tunnel.go:331 +0x1a4
+github.com/openziti/ziti/v2/controller/handler_edge_ctrl.(*createTunnelCircuitV2Handler).CreateCircuit(0x1)
+	github.com/openziti/ziti/v2/controller/handler_edge_ctrl/create_tunnel_circuit_v2.go:80 +0x1a4
+`
+	_, early := answerOf(t, fmt.Sprintf(log, "2.1.0-pre2"), "-")
+	zlogtest.CheckText(t, early, `only the pre-release 2\.1\.0-pre4`, "")
+	_, latest := answerOf(t, fmt.Sprintf(log, "2.1.0-pre4"), "-")
+	zlogtest.CheckText(t, latest, "once it is released", "only the pre-release")
+}
+
 func TestLatestReleases_ChannelContextHasEitherName(t *testing.T) {
 	t.Parallel()
 	const line = `{"KEY":"ch{ctrl/c1}->u{classic}->i{c1/Ab3x}","error":"x509: certificate signed by unknown authority",` +
