@@ -115,6 +115,29 @@ github.com/openziti/ziti/v2/controller/handler_edge_ctrl.(*createTunnelCircuitV2
 	zlogtest.CheckText(t, latest, "once it is released", "only the pre-release")
 }
 
+func TestLatestReleases_LockLeadsTheDumpOfASignal(t *testing.T) {
+	t.Parallel()
+	const (
+		start = `ziti[640]: {"level":"info","msg":"starting ziti router","routerId":"r1","time":"2026-12-08T%s.000Z"}` + "\n"
+		dump  = `ziti[640]: SIGQUIT: quit
+ziti[640]:
+ziti[640]: goroutine 77 [sync.Mutex.Lock, 14 minutes]:
+ziti[640]: github.com/openziti/ziti/v2/router/forwarder.(*Scanner).scan(0x1)
+ziti[640]: 	github.com/openziti/ziti/v2/router/forwarder/scanner.go:61 +0x125
+systemd[1]: ziti-router.service: Main process exited, code=exited, status=2/INVALIDARGUMENT
+`
+	)
+	log := "Dec 08 09:00:00 gw " + fmt.Sprintf(start, "09:00:00")
+	for line := range strings.Lines(dump) {
+		log += "Dec 08 11:00:00 gw " + line
+	}
+	_, answer := answerOf(t, log, "-")
+	zlogtest.CheckText(t, answer, "^✘ Process is stuck on a lock.*SIGQUIT", "")
+
+	_, answer = answerOf(t, log+"Dec 08 11:00:03 gw "+fmt.Sprintf(start, "11:00:03"), "-")
+	zlogtest.CheckText(t, answer, "^● Process was stuck on a lock", "")
+}
+
 func TestLatestReleases_ChannelContextHasEitherName(t *testing.T) {
 	t.Parallel()
 	const line = `{"KEY":"ch{ctrl/c1}->u{classic}->i{c1/Ab3x}","error":"x509: certificate signed by unknown authority",` +

@@ -441,6 +441,9 @@ diagnoses:
     title: Process is stuck on a lock
     headline: 'Process is stuck on a lock in {wait.crash.function}'
     resolved-headline: 'Process was stuck on a lock in {wait.crash.function}'
+    program: any
+    layer: process
+    states-cause: true
     kind: fault
     severity: error
     summary: The dump shows a goroutine that has been waiting {wait.minutes} minutes for a mutex.
@@ -458,4 +461,7 @@ diagnoses:
     confirm: [{command: '@dump-stack', expect: the same goroutine with a longer wait}]
     alternatives: [{cause: The goroutine that holds the lock is waiting for a stalled disk or peer., check: the dump has it in a system call or in `IO wait`.}]
     references: ["https://github.com/openziti/ziti/issues"]
-    when: [{confidence: certain, steps: [{see: goroutine-waits-for-lock, as: wait}]}]
+    evidence: [sigquit-dump, service-ended-with-panic]
+    explains: [process-aborted]
+    resolved-by: [{see: [start-controller, router-side-started], at: node}]
+    when: [{confidence: certain, steps: [{see: goroutine-waits-for-lock, at: node, as: wait}]}]
