@@ -57,6 +57,15 @@ func TestReshape_JoinedRecordsAndColumns(t *testing.T) {
 	}
 }
 
+func TestReshape_JSONRecordShowsWordsAfterEachLine(t *testing.T) {
+	want, _ := messagesIn(t, strings.Join(joinedLines, "\n"))
+	for _, layout := range []string{"%s gw\n", "%s,gw\r\n", "%s host=gw source=/var/log/syslog\n"} {
+		if got, _ := messagesIn(t, joinEach(layout, "", strings.Clone)); !slices.Equal(got, want) {
+			t.Errorf("%q: got %q, want %q", layout, got, want)
+		}
+	}
+}
+
 func TestReshape_LateJoinedRecordsAreALoss(t *testing.T) {
 	log := strings.Repeat(joinedLines[0]+"\n", 200) + "[" + joinEach("'%s'", ", ", escapePython) + "]\n"
 	if _, isLost := messagesIn(t, log); !isLost {

@@ -159,6 +159,15 @@ func (u *unwrapper) unwrapJournalISO(line []byte, w *unwrappedLine) bool {
 	return u.cutHostAndTag(rest, w)
 }
 
+// journalPayload returns what follows the prefix of journalctl or syslog in line, or nil if line has no such prefix.
+func (u *unwrapper) journalPayload(line []byte) []byte {
+	var w unwrappedLine
+	if u.unwrapJournalShort(line, &w) || u.unwrapJournalISO(line, &w) || len(line) > 0 && u.unwrapSyslog3164(line, &w) {
+		return w.payload
+	}
+	return nil
+}
+
 // cutHostAndTag removes the prefix "host ziti[123]: ". Docker's journald driver puts the container's name in the tag,
 // as in docker/ctrl1[123].
 func (u *unwrapper) cutHostAndTag(p []byte, w *unwrappedLine) bool {

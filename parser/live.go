@@ -90,7 +90,7 @@ func (l *LiveReader) Write(p []byte) (int, error) {
 			return 0, binaryDataError(l.assembler.source.Name)
 		}
 		l.started = true
-		l.assembler.lastColumns = countLastColumns(p)
+		l.assembler.detectColumns(p)
 	}
 
 	l.assembler.source.Bytes += int64(n)
