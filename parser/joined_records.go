@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"cmp"
+	"encoding/json/jsontext"
 	"fmt"
 	"html"
 	"io"
@@ -32,7 +33,9 @@ var (
 // splitJoinedRecords returns the lines that were joined to one, or nil if it has fewer than two different records.
 func (u *unwrapper) splitJoinedRecords(line []byte) []string {
 	text := strings.TrimSpace(string(line))
-	splitters := []func(string) []string{u.quotedStrings, markupTexts, splitAtEscapedNewlines, splitAtRepeatedStart}
+	splitters := []func(string) []string{
+		u.quotedStrings, separatedObjects, markupTexts, splitAtEscapedNewlines, splitAtRepeatedStart,
+	}
 	if u.classifier.classify(line).kind != kindUnknown { // what a record quotes is part of it
 		splitters = splitters[1:]
 	}
@@ -74,6 +77,30 @@ func (u *unwrapper) quotedStrings(text string) (all []string) {
 	return all
 }
 
+// separatedObjects returns the JSON objects of text if it has several, with only a separator such as ", " or an escaped
+// newline between them. The last may be incomplete.
+func separatedObjects(text string) (all []string) {
+	const maxSeparatorBytes = len(`\r\n`)
+	for strings.HasPrefix(text, `{"`) {
+		object, err := jsontext.NewDecoder(strings.NewReader(text), jsontext.AllowDuplicateNames(true)).ReadValue()
+		if err != nil {
+			break
+		}
+
+		rest := text[len(object):]
+		next := strings.Index(rest, `{"`)
+		if next < 0 || next > maxSeparatorBytes {
+			break
+		}
+		all, text = append(all, text[:len(object)]), rest[next:]
+	}
+
+	if all == nil {
+		return nil
+	}
+	return append(all, strings.TrimSuffix(text, `\n`))
+}
+
 func markupTexts(text string) []string {
 	all := markupTag().Split(text, -1)
 	for i := range all {
@@ -111,7 +138,8 @@ func hasJoinedRecords(begin []byte) bool {
 	joined := 0
 	for line := range bytes.Lines(begin) {
 		isLong := len(line) >= len(begin)/maxLines
-		if isLong && !bytes.HasPrefix(line, []byte(`{"`)) && u.splitJoinedRecords(line) != nil {
+		isOneObject := isLong && bytes.HasPrefix(line, []byte(`{"`)) && separatedObjects(string(line)) == nil
+		if isLong && !isOneObject && u.splitJoinedRecords(line) != nil {
 			joined += len(line)
 		}
 	}

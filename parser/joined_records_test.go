@@ -66,6 +66,17 @@ func TestReshape_JSONRecordShowsWordsAfterEachLine(t *testing.T) {
 	}
 }
 
+func TestReshape_SeparatedJSONRecords(t *testing.T) {
+	const record = `{"file":"a/b.go:1","func":"a.b","level":"error","msg":"%s","time":"2026-12-08T09:00:01Z"}`
+	records := []string{fmt.Sprintf(record, "first"), fmt.Sprintf(record, "second"), fmt.Sprintf(record, "third")}
+	for _, separator := range []string{", ", `\n`, ";"} {
+		got, _ := messagesIn(t, strings.Join(records, separator)+"\n")
+		if !slices.Equal(got, []string{"first", "second", "third"}) {
+			t.Errorf("%q: got %q", separator, got)
+		}
+	}
+}
+
 func TestReshape_LateJoinedRecordsAreALoss(t *testing.T) {
 	log := strings.Repeat(joinedLines[0]+"\n", 200) + "[" + joinEach("'%s'", ", ", escapePython) + "]\n"
 	if _, isLost := messagesIn(t, log); !isLost {
