@@ -71,3 +71,20 @@ func TestLineReader_LineFillsBuffer(t *testing.T) {
 		}
 	}
 }
+
+func TestReadRaw_KeepsRowsThatHoldAJournal(t *testing.T) {
+	const prefix = "Dec 08 09:00:02 gw systemd[1]: "
+	for row, isKept := range map[string]bool{
+		"| 1 | " + prefix + "ziti-router.service: Failed with result 'signal'. | gw |": true,
+		"| 1 | " + prefix + "│ Ab3x │ payroll │ true │ | gw |":                         false,
+		"| 1 | " + prefix + "| Ab3x | payroll | true | | gw |":                         false,
+		prefix + "| Ab3x | payroll | true |":                                           false,
+	} {
+		sources, _ := Expand([]string{"-"}, strings.NewReader(joinedLines[0]+"\n"+row+"\n"), Limits{})
+		var last string
+		sources[0].ReadRaw(t.Context(), Limits{}, func(l RawLine) { last = string(l.Text) })
+		if (last == row) != isKept {
+			t.Errorf("%s becomes %q", row, last)
+		}
+	}
+}
