@@ -28,7 +28,7 @@ var (
 	// blank follows, it also captures the start of an enclosed value.
 	connectorPattern = newLazyRegexp(`(?i)^(?: (?:code|value|number))?(?:(?: (?:for|of (?:the|user|account|admin))` +
 		`(?: (?:[^:=,;\n]|:\S){1,60}?)?| \((?:\pL+|[^()]* [^()]*)\))?(:| ?->| (?:(?:is|was|has been) )?(?:now )?` +
-		`(?:set|changed|reset|updated|rotated) to:?| (?:is|was)(?: now| still)?:?)| ?=| of)?` +
+		`(?:set|changed|reset|updated|rotated) to:?| (?:is|was)(?: now| still)?:?| to)| ?=| of)?` +
 		`(?:(?:[ \t]|\\+t)+|([\[(]|\\*['"]\w\S))`)
 
 	// valuePattern captures a value in brackets, one in typographic quotes, or the words up to the end of a clause.
@@ -42,6 +42,9 @@ var (
 		`(?:^|: )(?:read|gett|load|pars|check|verify|validat|refresh|fetch)ing) [^:,]*$`)
 	// usedPattern matches such a text if its value may follow without a colon or a verb.
 	usedPattern = newLazyRegexp(`\b(?:(?:with|using)(?: the)?|user(?:name)?:? (?:[^ao\s]\S*|\S{4,})(?: and)?) [a-z]+$`)
+	// assignedPattern matches such a text if its value may follow "to", as in "set the admin password to".
+	assignedPattern = newLazyRegexp(
+		`\b(?:set(?:ting)?|reset|chang(?:e|ed|ing)|updated|rotated) (?:the |my |our )?(?:[^ay\s]\S* |admin\S* )?\S+$`)
 	// kubernetesVerbPattern matches what follows the quoted name of a Kubernetes Secret.
 	kubernetesVerbPattern = newLazyRegexp(`^\\*["'] (?:not found|already|is|does|deleted|created|in)\b`)
 	errorCodePattern      = newLazyRegexp(`^(?:` + errorPrefixes + `)_[A-Z_]+$`)
@@ -120,6 +123,9 @@ func (r *Redactor) findLabeledValue(label secretLabel, s string) (from, to int) 
 		return 0, 0
 	}
 	from, label.connector = len(connector[0])-len(connector[2]), connector[1]
+	if strings.EqualFold(label.connector, " to") && !assignedPattern.get().MatchString(label.text) {
+		return 0, 0
+	}
 
 	if start, end, isQuoted := quotedValueAt(s, from); isQuoted {
 		closesString := end == len(s) || strings.IndexByte(" ,;:)]}", s[start]) >= 0
@@ -169,6 +175,9 @@ func (r *Redactor) cutUnquotedValue(label secretLabel, words []string) string {
 	}
 
 	n := r.countValueWords(words, label.connector == ":")
+	if r.isPhraseWithArticle(label, words) {
+		n = len(words)
+	}
 	if n == 0 || r.isAlias(first) || strings.IndexByte("$/-%`", first[0]) >= 0 {
 		return ""
 	}
@@ -181,7 +190,7 @@ func (r *Redactor) cutUnquotedValue(label secretLabel, words []string) string {
 		return ""
 	case label.isTopic() && isBare, errorCodePattern.get().MatchString(first):
 		return ""
-	case label.isTopic() && (goesOn || generic.Every(words[:n], r.isLoggedWord) || hasAnySuffix(first, "ed", "ble")):
+	case label.isTopic() && (goesOn || generic.Every(words[:n], r.isTechnical) || hasAnySuffix(first, "ed", "ble")):
 		return ""
 	case label.isUsed() && !r.isLoggedWord(first):
 		return value
@@ -202,11 +211,27 @@ func (r *Redactor) cutCoined(label secretLabel, word string) string {
 
 	isMixed := len(word) > 4 && strings.ContainsAny(word, "0123456789") && strings.Trim(word, "0123456789.:-%") != ""
 	isKnown := r.isProse(word) || toolWords[word] || stateWords[word] || onlyAliases(r, word) ||
-		r.startsWithAlias(word) || label.isTopic() && isScalar(word)
+		r.startsWithAlias(word) || label.isTopic() && (isScalar(word) || r.isTechnical(word))
 	if !isMixed && strings.Count(word, "-") < 2 || isKnown || label.isTopic() && label.connector == "" {
 		return ""
 	}
 	return word
+}
+
+// isPhraseWithArticle reports whether words, which follow label, are a passphrase such as "the quick brown fox". A
+// sentence that starts in the same way has a verb, or only the words of OpenZiti's messages.
+func (r *Redactor) isPhraseWithArticle(label secretLabel, words []string) bool {
+	if label.connector != ":" || label.isTopic() || len(words) < 3 || !determiners[bareWord(words[0])] {
+		return false
+	}
+	return r.countValueWords(words[1:], true) == len(words)-1 && !generic.Every(words[1:], r.isLoggedWord)
+}
+
+// isTechnical reports whether word may describe a token, a key or a Secret, as RS256 and base64-encoded do.
+func (r *Redactor) isTechnical(word string) bool {
+	return generic.Every(strings.Split(bareWord(word), "-"), func(part string) bool {
+		return r.isLoggedWord(part) || toolWords[part] || isTerm(part) || r.continuesSentence(part)
+	})
 }
 
 // isLoggedWord reports whether one of OpenZiti's log statements has word.
