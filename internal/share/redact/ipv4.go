@@ -122,7 +122,7 @@ func (r *Redactor) isPartialAddress(s string, d dottedNumber) bool {
 		return first >= 10 || isWildcard(s[d.from])
 	case d.numbers == 2: // 10.30.*, 10.30/16 and 192.168., but not 10.30.
 		return addr.IsPrivate() && (isCut || endsInDot && first != 10)
-	case first >= 100:
+	case first >= 200, first >= 100 && d.octets[1] >= 16: // but not a browser's 128.0.3
 		return true
 	}
 	label := lowerASCII(strings.TrimRight(s[max(0, d.from-16):d.from], ` :="'[(`))
