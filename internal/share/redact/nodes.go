@@ -36,9 +36,12 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 		r.KeepNodeNames(n.ID)
 		r.serverNames = append(r.serverNames, n.Name)
 		for _, source := range n.Sources {
-			if r.isPrivatePod(fileStem(source)) {
+			switch {
+			case r.isPrivatePod(fileStem(source)):
 				r.declarePod(fileStem(source))
-			} else {
+			case fileStem(source) == n.Name && r.isChosenWord(&n) && isJournal(res, source):
+				r.Declare(roleClasses[n.Kind], n.Name) // Review would not list it among the names that were kept
+			default:
 				r.KeepNodeNames(fileStem(source))
 			}
 			r.serverNames = append(r.serverNames, fileStem(source))
@@ -87,6 +90,13 @@ func (r *Redactor) isNamedByRole(n *diagnosis.Node) bool {
 func (r *Redactor) isChosenWord(n *diagnosis.Node) bool {
 	name := lowerASCII(n.Name)
 	return r.isCommonWord(name) && !r.isNamedByRole(n) && !logWords[name] && !diagnosis.SaysRole(name, n.Kind)
+}
+
+// isJournal reports whether the lines of a source in res name their host.
+func isJournal(res *diagnosis.Result, source string) bool {
+	return slices.ContainsFunc(res.Sources, func(s diagnosis.Source) bool {
+		return s.Name == source && diagnosis.WrapperNamesHost(s.Wrapper)
+	})
 }
 
 // logWords holds the usual names of logs.

@@ -58,9 +58,13 @@ var phrasePatterns = []struct {
 //
 //	Nov 22 19:32:09 edge-box ziti[711]: …
 //	<30>1 2026-11-22T19:32:09Z edge-box ziti 711 …
-var syslogHostPattern = newLazyRegexp(
-	`^(?:<\d{1,3}>(?:1 )?)?(?:[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?` +
-		`|\d{4}-\d\d-\d\d[T ][\d:.,]+(?:Z|[+-]\d\d:?\d\d)?) ([A-Za-z0-9][\w.\-]*) [\w./\-]+(?:\[\d+\])?:? `)
+var syslogHostPattern = newLazyRegexp(`^(?:<\d{1,3}>(?:1 )?)?` + timeHostAndTag + `(?:\[\d+\])?:? `)
+
+// innerSyslogHostPattern is the counterpart for such a line in a table or a list, where it needs a process ID.
+var innerSyslogHostPattern = newLazyRegexp(`(?:\W|\\n)` + timeHostAndTag + `\[\d+\]: `)
+
+const timeHostAndTag = `(?:[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?` +
+	`|\d{4}-\d\d-\d\d[T ][\d:.,]+(?:Z|[+-]\d\d:?\d\d)?) ([A-Za-z0-9][\w.\-]*) [\w./\-]+`
 
 // redactNamesInProse replaces the matches of phrasePatterns in s, and the hostname in a syslog prefix.
 func (r *Redactor) redactNamesInProse(s string) string {
@@ -87,16 +91,25 @@ func (r *Redactor) redactNamesInProse(s string) string {
 		})
 	}
 
+	tags := strings.Count(s, "]: ")
 	if mayHaveSyslogPrefix(s) {
 		s = r.replaceMatches(s, syslogHostPattern, func(v string) string {
-			// The word in the host's position may be a log level or a container's stream.
-			if levelNames[strings.ToUpper(v)] || v == "stdout" || v == "stderr" || !looksLikeHost(v) {
-				return v
-			}
-			return r.redactHost(v)
+			tags--
+			return r.redactSyslogHost(v)
 		})
 	}
+	if tags > 0 {
+		s = r.replaceMatches(s, innerSyslogHostPattern, r.redactSyslogHost)
+	}
 	return s
+}
+
+// redactSyslogHost redacts the word in the host's position, which may also be a log level or a container's stream.
+func (r *Redactor) redactSyslogHost(v string) string {
+	if levelNames[strings.ToUpper(v)] || v == "stdout" || v == "stderr" || !looksLikeHost(v) {
+		return v
+	}
+	return r.redactHost(v)
 }
 
 // mayHaveSyslogPrefix reports whether s may start with a priority such as <30>, a month or a year.
