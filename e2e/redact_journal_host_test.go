@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -37,4 +38,15 @@ func TestRedaction_HostOfAJournalIsReplacedInAnyLayout(t *testing.T) {
 		shared := sharedOutputs(t, c.file, strings.ReplaceAll(c.log, "HOST", c.host))
 		zlogtest.CheckText(t, shared, `(?s)SIGKILL.*systemd\[1\]: ziti-router`, c.host)
 	}
+}
+
+func TestRedaction_NameThatAStepJoinsWithAWord(t *testing.T) {
+	t.Parallel()
+	const failure = "ERROR ziti-sdk:connect.c:1098 connect_reply_cb() conn[1.%d/aB3dE5fG/Connecting](router) " +
+		"failed to connect, reason=service 4kQm7TzWb2Xc9LpRv1NsYd has no terminators\n"
+	var log string
+	for minute := range 12 {
+		log += fmt.Sprintf("(812)[2026-12-08T09:%02d:00.000Z]   "+failure, minute, minute)
+	}
+	zlogtest.CheckText(t, sharedOutputs(t, "desk-4.log", log), `create config service-1-host`, "router-host")
 }

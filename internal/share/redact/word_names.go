@@ -65,7 +65,9 @@ func (r *Redactor) redactWordNames(s string) string {
 			if v == nil || isNode && !isNamed && v.class != Service {
 				continue
 			}
-			if (to-from == len(compound) || !r.isOwnCompound(compound)) && !r.isOwnNoun(s, start+from, start+to) {
+			isFilledIn := to-from == len(compound) || !r.isOwnCompound(compound) ||
+				from == 0 && r.joinsValueWith(compound[to:]) && !r.isWordOfCommand(s, start, start+len(compound))
+			if isFilledIn && !r.isOwnNoun(s, start+from, start+to) {
 				sp.replace(start+from, start+to, r.replaceValue(v.class, v.text))
 			}
 		}
@@ -78,6 +80,12 @@ func (r *Redactor) isOwnCompound(compound string) bool {
 	isKnown := isProgramName(compound) || r.isAllowed(compound) || r.isAllowedHost(compound)
 	return isKnown || r.ownText == diagnosis.LogText ||
 		r.ruleCommands.contains(compound) || r.ruleSentences.contains(compound)
+}
+
+// joinsValueWith reports whether the current text is a command, and one of the rules appends suffix to a placeholder.
+func (r *Redactor) joinsValueWith(suffix string) bool {
+	isCommand := r.ownText == diagnosis.CommandText && r.ruleCommands != nil
+	return isCommand && strings.Contains(r.ruleCommands(), "}"+suffix+" ")
 }
 
 // takesNamePattern matches a command of the ziti CLI up to the name of an entity.
