@@ -63,7 +63,7 @@ func TestLatestReleases_GivingUpNeedsTheBugOrAFailedDial(t *testing.T) {
 	for _, c := range []struct{ version, next, want string }{
 		{"v2.0.9", idle, "No problems found"},
 		{"v2.0.9", failedDial, "✘ .*router-stopped-redialing"},
-		{"v2.0.6", idle, "✘ .*router-stopped-redialing"},
+		{"v2.0.6", idle, "✘ .* 10:00:00 .*router-stopped-redialing"},
 		{"v2.0.6", registered, "resolved.*router-stopped-redialing"},
 	} {
 		_, answer := answerOf(t, fmt.Sprintf(log, c.version, c.next), "-")
