@@ -153,7 +153,8 @@ func TestBaseline_ResolvedFindingAcceptsNoRelapse(t *testing.T) {
 		"relapse":                {[]Diagnosis{ended}, finding(day(9), Ongoing, "a"), false},
 		"of unknown status":      {[]Diagnosis{ended}, finding(day(9), UnknownStatus, "a"), false},
 		"in an undated log":      {[]Diagnosis{ended}, finding(Time{time.Unix(60, 0)}, Ongoing, "a"), false},
-		"resolved again":         {[]Diagnosis{ended}, finding(day(9), Resolved, "a"), true},
+		"resolved again":         {[]Diagnosis{ended}, finding(day(9), Resolved, "a"), false},
+		"resolved at last":       {[]Diagnosis{open}, finding(day(9), Resolved, "a"), true},
 		"same period":            {[]Diagnosis{ended}, open, true},
 		"still open":             {[]Diagnosis{open}, finding(day(9), Ongoing, "a"), true},
 		"on the recovered node":  {[]Diagnosis{partly}, finding(day(9), Ongoing, "a"), false},
@@ -166,6 +167,41 @@ func TestBaseline_ResolvedFindingAcceptsNoRelapse(t *testing.T) {
 		r := &Result{Diagnoses: []Diagnosis{tc.later}}
 
 		a.ForNodes(nil, func(string) string { return "" }).Hide(r)
+
+		if isHidden := len(r.Diagnoses) == 0; isHidden != tc.isHidden {
+			t.Errorf("%s: hidden is %t", name, isHidden)
+		}
+	}
+}
+
+func TestBaseline_AcceptsOnlyAKnownRecurrence(t *testing.T) {
+	at := func(minute int) Time { return Time{time.Date(2026, 11, 2, 0, minute, 0, 0, time.UTC)} }
+	over := func(from, until int) Occurrence {
+		return Occurrence{From: at(from), Last: at(until - 1), Until: at(until), Status: Resolved}
+	}
+	open := func(from, last int) Occurrence { return Occurrence{From: at(from), Last: at(last), Status: Ongoing} }
+	report := func(end int, all []Occurrence) *Result {
+		last := all[len(all)-1]
+		d := Diagnosis{ID: "down", Severity: Error, Last: last.Last, Status: last.Status, Occurrences: all}
+		return &Result{Sources: []Source{{Last: at(end)}}, Diagnoses: []Diagnosis{d}}
+	}
+	once, twice := []Occurrence{open(10, 100)}, []Occurrence{over(10, 20), over(50, 60)}
+
+	for name, tc := range map[string]struct {
+		baseline, later []Occurrence
+		isHidden        bool
+	}{
+		"goes on":            {once, []Occurrence{open(10, 300)}, true},
+		"is repaired":        {once, []Occurrence{over(10, 150)}, true},
+		"returns":            {once, []Occurrence{over(10, 150), open(290, 300)}, false},
+		"returned and ended": {once, []Occurrence{over(10, 150), over(200, 210)}, false},
+		"recurs":             {twice, []Occurrence{over(200, 212), open(290, 300)}, true},
+		"recurs, and stays":  {twice, []Occurrence{open(200, 201)}, false},
+	} {
+		a, r := &Accepted{}, report(300, tc.later)
+		a.AddBaseline("old.json", report(100, tc.baseline))
+
+		a.Hide(r)
 
 		if isHidden := len(r.Diagnoses) == 0; isHidden != tc.isHidden {
 			t.Errorf("%s: hidden is %t", name, isHidden)
