@@ -103,6 +103,35 @@ diagnoses:
     explains: [common-edge-routers-offline]
     when: [{confidence: certain, steps: [{see: "fact:listed-routers-all-offline", as: f}]}]
 
+  - id: listed-service-has-no-terminators
+    title: A service's list of terminators is empty
+    headline: "No terminators are listed for service {f.service}"
+    kind: fault
+    severity: error
+    summary: "The controller knows of no host for {f.service}, so dials to it cannot succeed."
+    cause: A service loses its terminators when its host stops, loses its edge router or has no Bind policy.
+    remedy:
+      - check: Check who may host {f.service}.
+        command: ziti edge policy-advisor services {f.service} -q
+        expect: 'OKAY and `Bind: Y` for the hosting identity. A misspelled service name also gives an empty list.'
+        run-on: any host with the ziti CLI
+      - case: the hosting tunneler has stopped
+        repair: Start the tunneler.
+        command: '@start ziti-edge-tunnel'
+        run-on: its host
+      - case: otherwise
+        check: Analyze the log of the tunneler, router or application that should host the service.
+        command: '@log ziti-edge-tunnel | zlog'
+        run-on: the service's host
+      - confirm: Confirm that the service has a terminator.
+        command: ziti edge list service terminators {f.service}
+        expect: at least one row.
+        run-on: any host with the ziti CLI
+    confirm: [{command: 'ziti edge list service terminators {f.service}', expect: no rows}]
+    alternatives: [{cause: No service has that name, check: "`ziti edge list services 'limit none'` does not list it"}]
+    references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
+    when: [{confidence: likely, steps: [{see: "fact:listed-service-has-no-terminators", as: f}]}]
+
   - id: terminator-fails-validation
     title: A router reports a terminator as invalid
     headline: "Router {f.router} reports a terminator as invalid"

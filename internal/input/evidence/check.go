@@ -36,6 +36,7 @@ const (
 	VoterDisconnected    Check = "voter-not-connected"
 	OfflineRouters       Check = "terminators-on-offline-routers"
 	AllRoutersOffline    Check = "listed-routers-all-offline"
+	NoTerminatorListed   Check = "listed-service-has-no-terminators"
 	InvalidTerminator    Check = "terminator-fails-validation"
 	NoAccess             Check = "policies-grant-no-access"
 	NoCommonRouter       Check = "policies-assign-no-common-router"
@@ -57,7 +58,7 @@ var CheckNames = []string{
 	string(SelfBootstrap), string(SeparateClusters), string(SectionIgnored), string(SettingMissing), string(APIAddress),
 	string(DuplicateID), string(Expired), string(NotYetValid), string(SPIFFEID), string(Untrusted),
 	string(HostNotInSANs), string(Fingerprint), string(NoLeader), string(MixedVersions), string(VoterDisconnected),
-	string(OfflineRouters), string(AllRoutersOffline), string(InvalidTerminator),
+	string(OfflineRouters), string(AllRoutersOffline), string(NoTerminatorListed), string(InvalidTerminator),
 	string(NoAccess), string(NoCommonRouter), string(CommonRoutersOffline),
 	string(TrustDomains),
 	string(IdentityDisabled), string(LoginPending), string(MFAPending), string(NotAuthenticated),
@@ -165,6 +166,7 @@ func (s *Set) Check(logs Logs, now func() time.Time) *Report {
 	r.checkAllRoutersOffline()
 	r.checkValidations()
 	r.checkAdvice()
+	r.checkEmptyTerminatorLists()
 	r.checkClients()
 
 	r.skipIncompleteLists()

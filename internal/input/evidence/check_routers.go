@@ -120,6 +120,28 @@ func (r *Report) checkAllRoutersOffline() {
 	}
 }
 
+// checkEmptyTerminatorLists reports each service whose own list of terminators is empty, unless another check has found
+// what may be the cause. Logs show whether anything depends on the service, so beside them the list is only evidence.
+func (r *Report) checkEmptyTerminatorLists() {
+	if len(r.logs.Nodes) > 0 || slices.ContainsFunc(r.Outcomes, func(o Outcome) bool { return o.Failed }) {
+		return
+	}
+
+	for i := range r.set.listings.Rows {
+		l := &r.set.listings.Rows[i]
+		service := r.State.name(l.Service)
+		if l != r.State.ofOwner(terminatorEntity, service, "") {
+			continue
+		}
+		if a := r.State.HasTerminator(service); a.Truth == logic.No {
+			o := Outcome{Check: NoTerminatorListed, Nodes: []string{service}, Cited: a.Cited}
+			o.Mentions = o.Nodes
+			o.fail("service", service)
+			r.add(o)
+		}
+	}
+}
+
 // skipIncompleteLists records where a missing list or page kept the checks on routers from running. A list that could
 // not have changed their outcome is not missed.
 func (r *Report) skipIncompleteLists() {
@@ -171,7 +193,8 @@ func (r *Report) skipWhatNeedsLogs() {
 		return
 	}
 	for _, l := range s.listings.Rows {
-		if l.Of == terminatorEntity && l.Complete && len(l.Names) == 0 {
+		isReported := l.Service != "" && r.Failure(NoTerminatorListed) != nil
+		if l.Of == terminatorEntity && l.Complete && len(l.Names) == 0 && !isReported {
 			r.skip(l.Source, NoTerminators, l.Service)
 		}
 	}

@@ -42,6 +42,10 @@ func (r *Report) citeRecovery(check Check, name string, nodes []string) *Citatio
 		if a := r.State.AnyRouterOnline(); a.Truth == logic.Yes {
 			return &a.Cited[0]
 		}
+	case NoTerminatorListed:
+		if a := r.State.HasTerminator(name); a.Truth == logic.Yes {
+			return &a.Cited[0]
+		}
 	case InvalidTerminator:
 		isOpen := func(v Validation) bool { return v.State != "Valid" && !v.Fixed }
 		l := r.State.whole(validationEntity)

@@ -233,6 +233,7 @@ func adviceCases() []checkCase {
 	return []checkCase{
 		{"invalid terminator", advice("validate-terminators.txt"), evidence.InvalidTerminator, "Zx4Cv8Bn2M"},
 		{"all routers offline", files{"r.json": entityList(1, edgeRouter("pier", false))}, evidence.AllRoutersOffline, "pier"},
+		{"no terminators", advice("terminators-none.txt"), evidence.NoTerminatorListed, wiki},
 		{"healthy policies", advice("advisor.txt"), "", ""},
 		{"no access", advice("advisor-no-access.txt"), evidence.NoAccess, laptop},
 		{"identity without a router", advice("advisor-identity-no-router.txt"), evidence.NoCommonRouter, laptop},

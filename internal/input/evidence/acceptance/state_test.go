@@ -214,7 +214,8 @@ func TestCLIOutput_Findings(t *testing.T) {
 		{"an unused table in a log", log + cli("identities.txt"), "", evidence.OutputUnused},
 		{"a long log", strings.Repeat(log, 20) + outage, "", evidence.InsideLog},
 		{"a page", cli("terminators-page.txt", "edge-routers-offline.txt"), "", evidence.ListIncomplete},
-		{"no terminators", cli("terminators-none.txt"), "", evidence.NoTerminators},
+		{"no terminators", cli("terminators-none.txt"), evidence.NoTerminatorListed, ""},
+		{"no terminators at all", "$ ziti edge list terminators\n" + strings.SplitN(cli("terminators-none.txt"), "\n", 2)[1], "", evidence.NoTerminators},
 		{"a failed link", strings.Replace(cli("links.txt"), "│ up  ", "│ down", 1), "", evidence.LinkDown},
 	} {
 		result := analyze(t, filepath.Join(files{"out.txt": test.text}.write(t), "out.txt")).Result
