@@ -188,7 +188,7 @@ func (s *Set) mergeAdvice(row Advice) {
 	key := adviceKey(row.Identity, row.Service)
 	if known, ok := s.advice.get(key); ok {
 		clearsError := !known.isOkay() && row.isOkay()
-		if known.Source == row.Source || clearsError {
+		if isNewer, isOlder := s.order(row.Position, known.Position); isNewer || clearsError && !isOlder {
 			*known = row
 		}
 	}

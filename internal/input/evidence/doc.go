@@ -15,7 +15,7 @@
 //   - Archives: collection.go, layout.go.
 //   - Controllers and routers: config.go, certificate.go, expiry.go, members.go, member_table.go.
 //   - The output of the ziti CLI: session.go, command.go, table.go, listing.go, lists.go, advice.go, service_config.go,
-//     validation.go, outdated.go.
+//     validation.go, outdated.go, dates.go.
 //   - Clients: client_state.go, identity_dump.go, routes.go, devices.go.
 //   - Relating files to each other and to nodes: link.go, index.go, copies.go.
 //   - Checks: check.go, check_*.go, join.go, recheck.go, skipped.go.

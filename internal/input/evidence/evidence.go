@@ -38,6 +38,8 @@ type Set struct {
 	listings       entityList[listing]
 	validations    entityList[Validation]
 	latest         map[listingKey]Position // see noteComplete
+	newest         map[listingKey]Position // the same among all files with a date
+	dates          map[string][]stamp      // by file
 	collections    []*Collection
 	hasEmptyList   bool
 	skipped        []Skip
@@ -71,6 +73,7 @@ func (s *Set) Add(name string, kind Kind, data []byte) error {
 		return spec.parse(s, part{Position: Position{name, 1}, kind: kind, text: data})
 	}
 
+	s.noteDates(name, data)
 	found := partsOf(name, kind, data)
 	if found.hasOtherOutput {
 		s.skipped = append(s.skipped, Skip{name, OutputUnused})
@@ -84,6 +87,7 @@ func (s *Set) AddFromLog(name string, log []byte) {
 	if err == nil && WithoutStatuses(log) != nil {
 		err = s.addClientFile(name, KindTunnelStatus, log)
 	} else if err == nil {
+		s.noteDates(name, log)
 		err = s.addParts(name, slices.DeleteFunc(split(name, log).parts, isLeftInLog))
 	}
 	if err != nil {
@@ -105,7 +109,7 @@ func (s *Set) countFile(name string) error {
 }
 
 func (s *Set) addParts(name string, parts []part) error {
-	if len(parts) > 1 {
+	if len(parts) > 1 || len(s.dates[name]) > 0 {
 		defer s.dropOutdated()
 	}
 	for _, p := range parts {

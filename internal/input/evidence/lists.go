@@ -130,10 +130,13 @@ func (s *Set) addTerminatorPage(p part, rows []Terminator, total int) {
 }
 
 func (s *Set) mergeTerminator(t Terminator) {
-	if known, ok := s.terminators.get(t.ID); ok && known.ServiceID == "" {
-		*known = t
-	} else if ok && known.Source == t.Source {
-		known.Position = t.Position
+	if known, ok := s.terminators.get(t.ID); ok {
+		switch isNewer, isOlder := s.order(t.Position, known.Position); {
+		case known.ServiceID == "" && !isOlder:
+			*known = t
+		case isNewer:
+			known.Position = t.Position
+		}
 	}
 	s.terminators.add(t.ID, t)
 }
@@ -188,7 +191,12 @@ func (s *Set) mergeRouter(r Router) {
 		s.routers.add(r.ID, r)
 		return
 	}
-	if known.Source == r.Source { // the later row counts
+
+	isNewer, isOlder := s.order(r.Position, known.Position)
+	if isOlder {
+		return
+	}
+	if isNewer {
 		known.Position, known.Online = r.Position, r.Online
 	}
 	if r.Fingerprints != nil && (r.Online || known.Fingerprints == nil) { // a table has none
@@ -238,8 +246,10 @@ func (s *Set) addLinkPage(p part, rows []Link, total int) {
 }
 
 func (s *Set) mergeLink(l Link) {
-	if known, ok := s.links.get(l.ID); ok && (l.Up || known.Source == l.Source) {
-		*known = l
+	if known, ok := s.links.get(l.ID); ok {
+		if isNewer, isOlder := s.order(l.Position, known.Position); isNewer || l.Up && !isOlder {
+			*known = l
+		}
 	}
 	s.links.add(l.ID, l)
 }

@@ -5,15 +5,21 @@ import (
 	"slices"
 )
 
-// Output describes the moment when it was taken. Files have no order, but within a file a complete list replaces the
-// earlier rows that it would have included.
+// Output describes the moment when it was taken. A complete list replaces the earlier rows that it would have included.
+// Files without a date have no order.
 
 // noteComplete records where a complete, unfiltered listing starts in the file that is being added.
 func (s *Set) noteComplete(l *listing, start Position) {
 	if s.latest == nil {
 		s.latest = map[listingKey]Position{}
+		s.newest = map[listingKey]Position{}
 	}
 	s.latest[l.key()] = start
+
+	known, isKnown := s.newest[l.key()]
+	if _, isDated := s.dateOf(start); isDated && (!isKnown || s.isOlder(known, start)) {
+		s.newest[l.key()] = start
+	}
 }
 
 // isOutdated reports whether a later listing of the network, the service or the identity replaces a row.
@@ -23,13 +29,12 @@ func (s *Set) isOutdated(row Position, of entity, service, identity string) bool
 		keys = []listingKey{{of, service, identity}}
 	}
 	return slices.ContainsFunc(keys, func(key listingKey) bool {
-		later := s.latest[key]
-		return later.Source == row.Source && later.Line > row.Line
+		return s.isOlder(row, s.latest[key]) || s.isOlder(row, s.newest[key])
 	})
 }
 
-// dropOutdated removes what later lists replace in the file that was just added. A router stays, with its last row,
-// because the edge's list has only some of the fabric's routers.
+// dropOutdated removes what later lists replace. A router stays, with its last row, because the edge's list has only
+// some of the fabric's routers.
 func (s *Set) dropOutdated() {
 	s.terminators.deleteFunc(func(t Terminator) bool {
 		return s.isOutdated(t.Position, terminatorEntity, t.ServiceName, "") ||

@@ -89,8 +89,10 @@ func (s *Set) addValidations(p part) error {
 }
 
 func (s *Set) mergeValidation(row Validation) {
-	if known, ok := s.validations.get(row.ID); ok && (known.Source == row.Source || row.Fixed) {
-		*known = row
+	if known, ok := s.validations.get(row.ID); ok {
+		if isNewer, isOlder := s.order(row.Position, known.Position); isNewer || row.Fixed && !isOlder {
+			*known = row
+		}
 	}
 	s.validations.add(row.ID, row)
 }
