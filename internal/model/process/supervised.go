@@ -132,3 +132,9 @@ func (l *Lifetime) findFinalStop(matches []*event.Match) {
 		l.finalStop = lastRepeat(stop)
 	}
 }
+
+// IgnoredStop reports whether only the supervisor logged the shutdown, and had to wait for its timeout to end the
+// process. That is routine during a restart, but does not show that the process was working.
+func (l *Lifetime) IgnoredStop() bool {
+	return l.stoppedSilently && l.exitReport != nil && l.exitReport.LastAt.Sub(l.stopRequest.LastAt) > event.Nearby
+}

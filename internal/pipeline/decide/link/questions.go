@@ -380,7 +380,7 @@ func keptRunning(h *hypothesis) answer {
 			return no.because(then.Line, "%s had exited", node)
 		case loggedBeforeRestart && line.At.Before(to):
 			return yes.because(line, "%s kept logging", node)
-		case then.Process != nil && then.Process.Shutdown() != nil:
+		case then.Process != nil && then.Process.Shutdown() != nil && !then.Process.IgnoredStop():
 			return yes.because(then.Process.Shutdown(), "%s ran until it shut down in order", node)
 		case h.timeoutsOutlast(node, start):
 			return yes.because(nil, "the timeouts went on after %s had started again", node)
