@@ -156,3 +156,18 @@ func TestSession_InterruptEndsOnlyAServerNormally(t *testing.T) {
 		}
 	}
 }
+
+func TestSession_HelpIsAnotherCommand(t *testing.T) {
+	for _, command := range []string{"ziti edge login", "ziti-edge-tunnel enroll", "zrok enable", "helm install"} {
+		for _, option := range []string{" --help", " -h"} {
+			var runs []Command
+			options := Options{Commands: func(_ string, commands []Command) { runs = commands }}
+
+			readText(t, "$ "+command+"\nError: no\n$ "+command+option+"\nUsage:\n$\n", options)
+
+			if len(runs) != 2 || runs[0].Name == runs[1].Name || !runs[1].Shows {
+				t.Errorf("%s%s: got %+v", command, option, runs)
+			}
+		}
+	}
+}
