@@ -75,6 +75,14 @@ func TestRepaired_RetryOfTheSameTerminator(t *testing.T) {
 	}
 }
 
+func TestRepaired_TerminatorOfAnyHost(t *testing.T) {
+	t.Parallel()
+	const refused = servesRouter + "09:00..09:20 bind-refused t-wiki, 09:21 terminator-added "
+
+	checkControllerFindings(t, refused+"wiki", "bind-router-not-allowed over")
+	checkControllerFindings(t, refused+"crm", "bind-router-not-allowed ongoing")
+}
+
 func TestRepaired_RefusalsOfOneRouterAreOneOutage(t *testing.T) {
 	t.Parallel()
 	var newIDs []string

@@ -140,8 +140,8 @@ signatures:
       operation: operation
       error: error
       hosted-service: [service, {field: error, regex: 'used for service (.+?) by identity '}]
-      # Only a router's own tunneler retries with the same ID. In a subject, it selects the successes but splits no outage.
-      retried-terminator: {field: text, regex: 'reateTunnelTerminator.*\bterminatorId\W+([\w-]+)'}
+      # A retry may have a new ID. In a subject, the ID therefore selects the successes but splits no outage.
+      retried-terminator: terminatorId
     retried: {subject: [routerId, retried-terminator], success: [tunnel-terminator-created]}
     samples:
       match:

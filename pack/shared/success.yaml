@@ -180,19 +180,20 @@ signatures:
         - '{"level":"info","msg":"created terminator","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}'
 
   - id: tunnel-terminator-created
-    title: Controller created a terminator for a router's tunneler
+    title: Controller created the terminator that a router requested
     category: circuits
     severity: info
     program: controller
     when:
-      - {msg: {is: '{quote:terminator-created}'}, text: reateTunnelTerminator, terminatorId: {exists: true}}
+      - {msg: {is: '{quote:terminator-created}'}, routerId: {exists: true}, terminatorId: {exists: true}}
     capture: {routerId: routerId, retried-terminator: terminatorId}
-    meaning: The router's built-in tunneler started hosting the service.
+    meaning: The controller accepted the request, which ends any earlier refusal of the same terminator.
     samples:
       match:
         - '{"func":"github.com/openziti/ziti/controller/handler_edge_ctrl.(*createTunnelTerminatorV2Handler).CreateTerminator","level":"info","msg":"created terminator","routerId":"rb","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}'
-      no-match:
         - '{"func":"github.com/openziti/ziti/controller/handler_edge_ctrl.(*createTerminatorV2Handler).CreateTerminatorV2","level":"info","msg":"created terminator","routerId":"rb","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}'
+      no-match:
+        - '{"level":"info","msg":"created terminator","routerId":"rb","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}'
 
   - id: events-broker-reached
     title: Controller connected to the event broker

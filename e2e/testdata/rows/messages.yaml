@@ -280,5 +280,6 @@ is-uninitialized: '{"level":"warning","msg":"the controller has not yet been ini
 opens-raft-storage: '{"level":"info","msg":"initializing fsm","dbPath":"/data/ctrl-ha.db"}'
 renews-subscription: '{"level":"info","msg":"data model subscription started","routerId":"$1"}'
 rest-disk-full: '{"level":"error","msg":"unhandled error returned to REST API","error":"write /data/bbolt.db: no space left on device"}'
+bind-refused: '{"level":"error","msg":"responded with error","routerId":"er1","terminatorId":"$1","error":"invalid edge router for session"}'
 tunnel-terminator-refused: '{"func":"handler_edge_ctrl.(*createTunnelTerminatorV2Handler).returnError","level":"error","msg":"responded with error","routerId":"er1","terminatorId":"$1","error":"invalid edge router for session"}'
 tunnel-terminator-created: '{"func":"handler_edge_ctrl.(*createTunnelTerminatorV2Handler).CreateTerminator","level":"info","msg":"created terminator","routerId":"er1","terminatorId":"$1","serviceId":"sv1"}'
