@@ -146,8 +146,30 @@ func (d delays) countWithin(i int, width time.Duration) int {
 }
 
 // isEcho reports whether as many resets also follow a later connection closely. If connections come on a schedule,
-// resets with short, irregular delays follow the earlier ones by nearly the same time.
+// resets with short, irregular delays follow the earlier ones by nearly the same time. The later connection may be to
+// another service, which d does not have, so a schedule alone casts doubt on a long delay.
 func (d delays) isEcho(i int, width time.Duration, count int) bool {
-	isLong := d.pairs[i].delay >= resetDelay || d.pairs[i].delay-d.pairs[0].delay > event.Simultaneous
-	return isLong && d.countWithin(0, max(width, event.Simultaneous)) >= max(count, d.resets*9/10)
+	if d.countWithin(0, max(width, event.Simultaneous)) < max(count, d.resets*9/10) {
+		return false
+	}
+
+	isShortest := d.pairs[i].delay-d.pairs[0].delay <= event.Simultaneous
+	return !isShortest || d.pairs[i].delay >= resetDelay && d.mayBeScheduled(i, width, count)
+}
+
+// mayBeScheduled reports whether the connections may keep a schedule as exactly as some resets keep the delay of pair
+// i. The resets then also agree on a longer delay, to an earlier connection.
+func (d delays) mayBeScheduled(i int, width time.Duration, count int) bool {
+	if d.isCoarse {
+		width = max(width, time.Second)
+	}
+
+	end := d.pairs[i].delay + max(width, event.Simultaneous)
+	longer := sort.Search(len(d.pairs), func(k int) bool { return d.pairs[k].delay > end })
+	for k := longer; k < len(d.pairs); k++ {
+		if 2*d.countWithin(k, width) >= count {
+			return true
+		}
+	}
+	return len(d.pairs)-longer < count // too few earlier connections to tell
 }

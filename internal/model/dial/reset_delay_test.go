@@ -41,3 +41,35 @@ func TestRegularDelay(t *testing.T) {
 		}
 	}
 }
+
+func TestRegularDelay_RareConnections(t *testing.T) {
+	const ms = time.Millisecond
+	for name, c := range map[string]struct {
+		gap, drift time.Duration
+		isOwn      bool // the resets follow the connections, and not another job's schedule
+		want       bool
+	}{
+		"a timeout":                  {2 * time.Minute, 3 * time.Second, true, true},
+		"a timeout on a schedule":    {2 * time.Minute, ms, true, false},
+		"another job":                {2 * time.Minute, ms, false, false},
+		"another job that drifts":    {2 * time.Minute, 3 * time.Second, false, false},
+		"another job, one run a day": {24 * time.Hour, ms, false, false},
+	} {
+		random := rand.New(rand.NewPCG(1, 2))
+		var arrivals []backendConn
+		var resets []time.Time
+		for i := range 30 {
+			tick := time.Unix(1e9, 0).Add(time.Duration(i) * c.gap)
+			at := tick.Add(time.Duration(random.Int64N(int64(c.drift))))
+			arrivals = append(arrivals, backendConn{at: at})
+			if !c.isOwn {
+				at = tick.Add(time.Duration(random.Int64N(int64(900 * ms))))
+			}
+			resets = append(resets, at.Add(45*time.Second))
+		}
+
+		if _, got := regularDelay(arrivals, resets); got != c.want {
+			t.Errorf("%s: regular = %v, want %v", name, got, c.want)
+		}
+	}
+}
