@@ -88,7 +88,7 @@ func TestDiagnose_RoutineOperationsRaiseNoAlarm(t *testing.T) {
 	}
 	for name, c := range map[string]struct{ lines, want string }{
 		"rolling router restart":               {restarts, ""},
-		"service without terminators":          {failedDials, "dial-service-no-terminators@ctrl1"},
+		"service without terminators":          {failedDials, "dial-nobody-hosts@ctrl1"},
 		"router is re-enrolled":                {strings.Repeat(at("10:00:20", unfinished), 9) + at("10:02:00", back), ""},
 		"router enrollment is never completed": {strings.Repeat(at("10:00:20", unfinished), 9), "router-unknown@ctrl1"},
 	} {

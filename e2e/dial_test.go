@@ -330,6 +330,7 @@ func TestDial_ResolvedOutageWithoutSuccessIsNoRecovery(t *testing.T) {
 		logs.failDial(30*i, "ctrl1.log", "unused", "unused")
 	}
 	logs["ctrl1.log"] += zlogtest.GoLine("08:09:30", "warning", "route attempt for circuit failed", "serviceId", "sv1", "serviceName", "billing") +
+		zlogtest.GoLine("08:09:40", "info", "created terminator", "service", "billing", "serviceId", "sv1", "routerId", "r1") +
 		zlogtest.GoLine("09:00:00", "info", "still running")
 	dir := logs.write(t, "unused")
 	if _, out, _ := zlogtest.Run(t, "", "dial", dir); !strings.Contains(out, "● billing  at least 20 dials failed earlier; no later success") {

@@ -108,11 +108,10 @@ func TestOutage_DialsThatStopAreNoRecovery(t *testing.T) {
 	for name, c := range map[string]struct {
 		host, controller string
 		status           diagnosis.Status
-		stale            bool
 	}{
-		"nobody dials again": {"", end, diagnosis.UnknownStatus, false},
-		"not for a day":      {"", nextDay(end), diagnosis.UnknownStatus, true},
-		"a dial succeeds":    {zlogtest.CLine("08:30:00", "INFO", dialed), end, diagnosis.Resolved, false},
+		"nobody dials again": {"", end, diagnosis.Ongoing},
+		"not for a day":      {"", nextDay(end), diagnosis.Ongoing},
+		"a dial succeeds":    {zlogtest.CLine("08:30:00", "INFO", dialed), end, diagnosis.Resolved},
 	} {
 		logs := workingNetwork()
 		for second := 0; second < 900; second += 20 {
@@ -122,7 +121,7 @@ func TestOutage_DialsThatStopAreNoRecovery(t *testing.T) {
 		logs["ctrl1.log"] += c.controller
 		r := diagnoseFiles(t, logs)
 		for _, d := range r.Diagnoses {
-			if d.Status == diagnosis.Ongoing || d.Role == diagnosis.RootCause && (d.Status != c.status || d.Stale != c.stale) {
+			if d.Stale || d.Role == diagnosis.RootCause && d.Status != c.status {
 				t.Errorf("%s: %s", name, describeDecision(r))
 			}
 		}

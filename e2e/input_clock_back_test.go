@@ -40,7 +40,7 @@ func TestTimes_StayAsLoggedAfterAStepBack(t *testing.T) {
 			journal, []run{{"00:00", 180, false}, {"02:00", 5, false}, {"02:05", 20, true}}, diagnosis.Ongoing, "02:05",
 		},
 		"the first of two containers fails": {
-			docker, []run{{"10:00", 10, false}, {"10:10", 10, true}, {"09:50", 20, false}}, diagnosis.Ongoing, "10:10",
+			docker, []run{{"10:00", 10, false}, {"10:10", 10, true}, {"09:50", 20, false}}, diagnosis.UnknownStatus, "10:10",
 		},
 		"a container's clock may have been set back": {
 			docker, []run{{"09:00", 120, false}, {"10:13", 20, true}}, diagnosis.Ongoing, "10:13",

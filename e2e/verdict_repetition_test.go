@@ -84,7 +84,7 @@ func TestVerdict_OrderlyStop(t *testing.T) {
 			working),
 		"dials fail before the deletion": stop(orderly,
 			[]string{"09:01..09:30 circuit-fails wiki", "09:31 router-deleted er2"}, nil,
-			"dial-router-disconnected over 09:00-09:30", "> dial-service-no-terminators over 09:03-09:30"),
+			"dial-router-disconnected unknown 09:00-", "> dial-nobody-hosts unknown 09:01- (asks for a log)"),
 	})
 }
 

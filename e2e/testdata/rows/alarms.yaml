@@ -18,8 +18,8 @@ never-succeeds:
 # A dial fails every ten minutes.
 keeps-returning:
   logs:
-    ctrl1: [07:00 controller-starts ctrl1, 09:00..09:30/10m circuit-fails wiki, 12:00 controller-runs]
-  with: [dial-service-no-terminators over 09:00-09:30]
+    anna: [07:00 tunneler-starts anna er1, 09:00..09:30/10m no-terminator wiki, 12:00 tunneler-runs]
+  with: [client-dial-no-terminators unknown 09:00-(09:30)]
   without: []
 
 # The rule calls ten of these lines harmless. There are twelve, within two minutes.
@@ -33,7 +33,7 @@ above-harmless-rate:
 lasts-too-long:
   logs:
     anna: [07:00 tunneler-starts anna er1, 09:00..09:06/90s no-terminator wiki, 12:00 tunneler-runs]
-  with: [client-dial-no-terminators over 09:00-09:06]
+  with: [client-dial-no-terminators unknown 09:00-(09:06)]
   without: []
 
 # Dials fail for nine minutes, but for only three on each client.
@@ -100,7 +100,7 @@ many-peers-fail:
       - 09:08 backend-fails app8 connection_refused
       - 09:09 backend-fails app9 connection_refused
       - 12:00 tunneler-runs
-  with: [host-server-unreachable over 09:00-09:09]
+  with: [host-server-unreachable unknown 09:00-(09:09)]
   without: []
 
 # Circuit events report three failures within 20 seconds.
@@ -116,6 +116,25 @@ service-stays-down:
     anna: [07:00 tunneler-starts anna er1, 09:00..09:06/3m no-terminator wiki, 09:10 tunneler-runs]
   with: [dial-nobody-hosts ongoing 09:00- (asks for a log)]
   without: [client-dial-no-terminators ongoing 09:00-]
+
+# A rarely dialed service has no terminator on three occasions, and the controller creates none.
+no-terminator-since:
+  logs:
+    ctrl1: [07:00 controller-starts ctrl1, 09:00..15:00/3h circuit-fails wiki, 23:00 controller-runs]
+  with: [dial-nobody-hosts ongoing 09:00- (asks for a log)]
+  without: []
+
+# Its only terminator is removed, and one dial fails.
+no-terminator-since/removed:
+  logs:
+    ctrl1:
+      - 07:00 controller-starts ctrl1
+      - 07:01 terminator-added wiki
+      - 09:00 terminator-removed wiki
+      - 09:30 circuit-fails wiki
+      - 12:00 controller-runs
+  with: [dial-nobody-hosts ongoing 09:30- (asks for a log)]
+  without: []
 
 dials-hang-at-host:
   logs:

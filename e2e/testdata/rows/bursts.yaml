@@ -7,8 +7,9 @@ burst-within-pace:
       - 07:00 controller-starts ctrl1
       - 09:00..09:30 circuit-fails wiki
       - 09:38 circuit-fails wiki
+      - 09:38:30 terminator-created er1 wiki
       - 13:00 controller-runs
-  with: [dial-service-no-terminators over 09:00-09:38]
+  with: [dial-service-no-terminators over 09:00-09:38:30]
   without: [dial-service-no-terminators over 09:00-09:30]
 
 # Single connections are rejected, three times after an outage.
@@ -26,8 +27,8 @@ burst-recurs:
       - 09:00..09:30 no-terminator wiki
       - 09:50..10:22/16m no-terminator crm
       - 13:00 tunneler-runs
-  with: [client-dial-no-terminators over 09:00-10:22]
-  without: [client-dial-no-terminators over 09:00-09:30]
+  with: [client-dial-no-terminators unknown 09:00-(10:22)]
+  without: [client-dial-no-terminators unknown 09:00-(09:30)]
 
 # Eight dials to another service fail just before the logs end.
 burst-ends-logs:
@@ -35,10 +36,11 @@ burst-ends-logs:
     ctrl1:
       - 07:00 controller-starts ctrl1
       - 09:00..09:30 circuit-fails wiki
+      - 09:30:30 terminator-created er1 wiki
       - 10:30..10:31:10/10s circuit-fails crm
       - 10:33 controller-runs
   with: [dial-service-no-terminators ongoing 10:30-]
-  without: [dial-service-no-terminators over 09:00-09:30]
+  without: [dial-service-no-terminators over 09:00-09:30:30]
 
 # A router fails to reach its controller 17 minutes before the steady retries begin.
 burst-of-retries:
@@ -60,19 +62,16 @@ burst-differs:
       - 09:00..09:30 no-terminator wiki
       - 10:00 no-terminator crm
       - 13:00 tunneler-runs
-  with: [client-dial-no-terminators over 09:00-09:30]
-  without: [client-dial-no-terminators over 09:00-10:00]
+  with: [client-dial-no-terminators unknown 09:00-(09:30)]
+  without: [client-dial-no-terminators unknown 09:00-(10:00)]
 
 # The same dial fails an hour after the outage, shortly before the logs end.
 burst-may-go-on:
   logs:
-    ctrl1:
-      - 07:00 controller-starts ctrl1
-      - 09:00..09:30 circuit-fails wiki
-      - 10:30 circuit-fails wiki
-      - 10:35 controller-runs
+    anna: [07:00 tunneler-starts anna er1, 09:00..09:30 no-terminator wiki, 10:35 tunneler-runs]
+    ben: [07:00 tunneler-starts ben er1, 10:30 no-terminator wiki, 10:35 tunneler-runs]
   with: [dial-nobody-hosts ongoing 09:00- (asks for a log)]
-  without: [dial-service-no-terminators over 09:00-09:30]
+  without: [client-dial-no-terminators unknown 09:00-(09:30)]
 
 # The only client tries again after half an hour.
 burst-after-pause:
@@ -82,5 +81,5 @@ burst-after-pause:
       - 09:00..09:30 no-terminator wiki
       - 10:00 no-terminator wiki
       - 13:00 tunneler-runs
-  with: [client-dial-no-terminators over 09:00-10:00]
-  without: [client-dial-no-terminators over 09:00-09:30]
+  with: [client-dial-no-terminators unknown 09:00-(10:00)]
+  without: [client-dial-no-terminators unknown 09:00-(09:30)]

@@ -160,15 +160,15 @@ works-again/reconnected:
   with: [dial-egress-offline over 09:00-09:10:10 (asks for a log)]
   without: [dial-egress-offline ongoing 09:00- (asks for a log)]
 
-# Dials fail every 20 seconds until 09:10, and the log continues until 09:30.
-attempts-stopped:
+# Dials fail every 20 seconds until 09:10. The controller logs on until 09:30, and creates no terminator.
+still-unhosted:
   logs:
     ctrl1: [07:00 controller-starts ctrl1, 09:00..09:10/20s circuit-fails wiki, 09:30 controller-runs]
-  with: [dial-nobody-hosts over 09:00-09:10 (asks for a log)]
-  without: [dial-nobody-hosts unknown 09:00- (asks for a log)]
+  with: [dial-nobody-hosts ongoing 09:00- (asks for a log)]
+  without: [dial-nobody-hosts unknown 09:00-(09:10) (asks for a log)]
 
 # Two tunnelers retry a controller every 15 seconds until 09:30. Their slower retries of a router are not yet overdue.
-attempts-stopped/cause:
+attempts-stopped:
   logs:
     anna:
       - 07:00 tunneler-starts anna er1

@@ -21,7 +21,7 @@ const (
 	DialsFail        DialStatus = "failing"     // in an incident that has not ended, or because nobody can dial
 	DialsResolved    DialStatus = "resolved"    // the incident has ended, but no successful dial is logged after it
 	DialsUnconfirmed DialStatus = "unconfirmed" // the last dials failed, but no finding reports them as an outage
-	DialsOutdated    DialStatus = "outdated"    // the last dial succeeded, but an incident began or spread after it
+	DialsOutdated    DialStatus = "outdated"    // the last dial succeeded, before an incident or the loss of its host
 	DialsAtRisk      DialStatus = "at-risk"     // the logged dials succeed, but an incident may affect others
 	DialsBlocked     DialStatus = "blocked"     // no dial fails, but a client cannot make any
 	NoDials          DialStatus = "no-dials"

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"zlog/internal/base/table"
+	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/model/health"
 )
@@ -18,6 +19,9 @@ var alarms = table.New([]table.Row[serviceAnalysis, bool]{
 	// A client's dials fail at 09:00, 09:03 and 09:06, and its log ends at 09:10.
 	{Name: "service-stays-down", Says: "Dials of the service failed for five minutes, and none has succeeded since.",
 		Try: func(a serviceAnalysis) (bool, bool) { return true, a.persists() }},
+	// A service that is rarely dialed has no terminator at 09:00, 12:00 and 15:00, and the controller creates none.
+	{Name: "no-terminator-since", Says: "Dials found no terminator, and the controllers have created none since.",
+		Try: func(a serviceAnalysis) (bool, bool) { return true, a.lacksTerminator() }},
 	// Dials arrive at their host at 09:00:00, 09:00:10 and 09:00:20, and the client aborts each 40 seconds later.
 	{Name: "dials-hang-at-host", Says: "Three dials in a row reached their host and got no answer, as the logs end.",
 		Try: func(a serviceAnalysis) (bool, bool) { return true, a.hangsAtBackend() }},
@@ -34,4 +38,16 @@ func (a serviceAnalysis) persists() bool {
 	s.End = a.around.EndOf("")
 	logEnd := a.around.EndOf(last.log.node.Name)
 	return s.Persists(health.Outage{From: a.Since(), Last: last.lastTime()}, logEnd)
+}
+
+// lacksTerminator reports whether the service has had no terminator for longer than the restart of a host takes. A
+// single burst of failures needs the removal as a second sign, because the service may have been deleted since.
+func (a serviceAnalysis) lacksTerminator() bool {
+	if len(a.failing) == 0 || a.LackOfTerminator(a.Service).Line == nil {
+		return false
+	}
+	if emptied := a.Emptied(a.Service); emptied != nil {
+		return a.around.HostingUntil.Sub(event.Earlier(emptied.At, a.Since())) > minIncidentDuration
+	}
+	return a.lastFailure().lastTime().Sub(a.Since()) > minIncidentDuration && !a.seriesOf(a.failing).IsTwoBursts()
 }

@@ -44,6 +44,16 @@ func (n *Network) currentFailures(failures, successes []*observation) []*observa
 		return nil
 	}
 
+	sortByTime(since)
+	unhosted := slices.Clone(n.unhostedRun(since))
+	if recent := n.lastOutageAmong(since, failures); len(recent) >= len(unhosted) {
+		return recent
+	}
+	return unhosted
+}
+
+// lastOutageAmong returns those of the ordered failures in since that belong to the last outage among all failures.
+func (n *Network) lastOutageAmong(since, failures []*observation) []*observation {
 	// A rarely dialed service may have too few failures of its own to tell a stray one from an outage of many services.
 	bursts := []health.Periods{n.isolatedAmong(failures), n.isolatedInNetwork()}
 	isIsolated := func(o *observation) bool {
@@ -54,7 +64,6 @@ func (n *Network) currentFailures(failures, successes []*observation) []*observa
 		since = rest
 	}
 
-	sortByTime(since)
 	start := n.outageStart(since[0].service, latest(since).lastTime())
 	if spans := n.spansOf(since[0].service); len(spans) > 0 {
 		if opens := spans[len(spans)-1].opens; latest(since).lastTime().After(opens) && !opens.IsZero() {

@@ -49,14 +49,14 @@ func (n *Network) LastFailure(service string) *event.Match {
 	return line
 }
 
-// NextTerminator returns the first line from about a time on in which a service gets a terminator, or nil.
+// NextTerminator returns the first line from about a time on in which a service gets a lasting terminator, or nil.
 func (n *Network) NextTerminator(service string, from time.Time) *event.Match {
-	name := n.names.Services.Name(service)
-	i, _ := slices.BinarySearchFunc(n.hostedAt[name], from.Add(-event.Simultaneous), time.Time.Compare)
-	if i == len(n.hostedAt[name]) {
+	h := n.hostingOf(service)
+	i, _ := slices.BinarySearchFunc(h.hostedAt, from.Add(-event.Simultaneous), time.Time.Compare)
+	if i == len(h.hostedAt) {
 		return nil
 	}
-	return n.cite(n.hostedBy[name][i])
+	return n.cite(h.hostedBy[i])
 }
 
 // Scope reports what the reason for a failed dial concerns: only its client, or a missing terminator.

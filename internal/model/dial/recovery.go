@@ -77,8 +77,6 @@ type ServiceRecovery struct {
 	Dialed time.Time
 	// At is the first sign of a recovery, or zero. It precedes Dialed if the missing terminator or router came back.
 	At time.Time
-	// IsAwaited is set if there is no such sign, although the logs would show one, as they did before the failures.
-	IsAwaited bool
 }
 
 // RecoveryOf returns whether and when a service worked again after the failures from one time to another.
@@ -111,12 +109,6 @@ func (n *Network) RecoveryOf(service string, from, last time.Time) (rec ServiceR
 	if !n.leftBackendFailing(service, from, last) {
 		rec.At = firstKnown(rec.Dialed, n.nextRepair(r.service, reason, failures))
 	}
-
-	if reason == dialreason.NobodyHosts && len(signs) == 0 {
-		signs = n.hostedAt[r.service]
-	}
-	workedOnlyBefore := len(signs) > 0 && signs[len(signs)-1].Sub(last) < event.Simultaneous
-	rec.IsAwaited = rec.At.IsZero() && workedOnlyBefore
 	return rec
 }
 
@@ -138,7 +130,7 @@ func (n *Network) leftBackendFailing(service string, from, last time.Time) bool 
 // last failure. It returns the zero time for any other reason.
 func (n *Network) nextRepair(service, reason string, e *health.Outage) (at time.Time) {
 	if isServiceWide(reason) {
-		at = e.NextRepair(n.hostedAt[service])
+		at = e.NextRepair(n.hostingOf(service).hostedAt)
 	}
 	if reason == dialreason.RouterGone && !n.awaitsHost(service, e) {
 		at = firstKnown(at, n.routerReturn(e.From, e.Last))
@@ -179,7 +171,8 @@ func (n *Network) RouteSuccesses(lines []*event.Match) (times []time.Time, logge
 
 	times = n.successesOn(first.route())
 	if isServiceWide(first.reason) {
-		times = slices.SortedFunc(slices.Values(slices.Concat(times, n.hostedAt[first.service])), time.Time.Compare)
+		times = slices.Concat(times, n.hostingOf(first.service).hostedAt)
+		slices.SortFunc(times, time.Time.Compare)
 	}
 	isOwn := func(o *observation) bool { return o.ok && o.log == first.log }
 	return times, slices.ContainsFunc(n.outcomes(first.service), isOwn)
@@ -208,7 +201,7 @@ func (n *Network) RouterReturned(failures health.Outage) bool {
 // lastHostedBefore returns the last time at which the service got a terminator before one of the failures found none.
 func (n *Network) lastHostedBefore(failures []*observation) (last time.Time) {
 	for _, o := range failures {
-		hosted := n.hostedAt[o.service]
+		hosted := n.hostingOf(o.service).hostedAt
 		if i, _ := slices.BinarySearchFunc(hosted, o.firstTime(), time.Time.Compare); i > 0 && isServiceWide(o.reason) {
 			last = event.Later(last, hosted[i-1])
 		}

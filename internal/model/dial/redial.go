@@ -11,6 +11,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/model/nodes"
 )
 
 // A Doubt is why a dial that got through does not prove that its service works again.
@@ -179,16 +180,23 @@ func (n *Network) hasLeft(failure *observation) bool {
 		return false
 	}
 
-	host := failure.log.node
-	if l := host.LastLifetime(); l != nil && l.Shutdown() != nil && l.Shutdown().At.After(failure.lastTime()) {
-		return true
+	left := n.departureOf(failure.log.node, failure.service)
+	return left != nil && left.At.After(failure.lastTime())
+}
+
+// departureOf returns the line with which a host last shut down or lost a service, unless it has served it since.
+func (n *Network) departureOf(host *nodes.Node, service string) *event.Match {
+	if l := host.LastLifetime(); l != nil && l.Shutdown() != nil {
+		return l.Shutdown()
 	}
-	withdrawal := n.Withdrawal(host.Name, failure.service)
-	if withdrawal == nil || !withdrawal.At.After(failure.lastTime()) {
-		return false
+	withdrawal := n.Withdrawal(host.Name, service)
+	if withdrawal == nil {
+		return nil
 	}
-	served, _ := n.nextSuccess(failure.service, Failed{Last: withdrawal.At, Host: host.Name})
-	return served == nil // a changed config removes the service too, and adds it again
+	if served, _ := n.nextSuccess(service, Failed{Last: withdrawal.At, Host: host.Name}); served != nil {
+		return nil // a changed config removes the service too, and adds it again
+	}
+	return withdrawal
 }
 
 // lastFailureAtBackend returns the last of some failed dials that reached a host, preferably as that host logged it.

@@ -52,6 +52,17 @@ func (hist *History) FailuresAfterSetBack(name string, set *rules.Set) []*event.
 	return failures
 }
 
+// PrecedeSetBack reports whether the log of some lines goes on below all of them, with earlier times. That may be the
+// same process after a step of its clock, or another process.
+func (hist *History) PrecedeSetBack(lines []*event.Match) bool {
+	if len(lines) == 0 || hist.Node(lines[0].Node) == nil {
+		return false
+	}
+	end := pieceAfterSetBack(hist.Node(lines[0].Node))
+	return end != nil &&
+		generic.Every(lines, func(m *event.Match) bool { return m.Source == end.Source && m.Line < end.FirstLine })
+}
+
 // pieceAfterSetBack returns the piece that ends the log of n although others are dated later, or nil. A piece that
 // another continues is no such end, as when rotated files were joined in the wrong order.
 func pieceAfterSetBack(n *nodes.Node) *streams.Piece {

@@ -99,13 +99,14 @@ var captures = map[Effect][]Capture{
 		OneOf("went", "ok failed"),
 		OneOf("event", "yes"),
 		Capture{Name: "why", Words: []Vocabulary{closed(stages + " " + string(dialstep.Unsure)), open(reasons)}}),
-	DialChange: append(AnyValue("by did entity kind local name router version"),
+	DialChange: append(AnyValue("by did entity kind local name router terminator version"),
 		OneOf("anonymous", "yes"),
 		OneOf("names-client", "yes"), // the name of the client that logged the line completes "did"
 		Capture{Name: "touches", Words: []Vocabulary{open(stages + " " + reasons)}, IsList: true},
 		Capture{Name: "makes", Words: []Vocabulary{open(reasons), open(reasons)}}),
 	DialName: append(
-		AnyValue("addresses client egress ingress own-identity ports router router-host router-id server service-id"),
+		AnyValue(`addresses client egress ingress own-identity ports router router-host router-id server service-id
+			terminator`),
 		OneOf("self", "client router"),
 		OneOf("role", "client"),
 		OneOf("sees", "yes no"),

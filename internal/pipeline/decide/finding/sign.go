@@ -2,10 +2,7 @@ package finding
 
 import (
 	"slices"
-	"strings"
 	"time"
-
-	"zlog/internal/data/event/capture"
 
 	"zlog/internal/data/event"
 	"zlog/rules"
@@ -44,10 +41,4 @@ func (c *Linked) SignedCauses() []SignedCause {
 		return nil
 	}
 	return c.Incident.Signed
-}
-
-// TerminatorsIn returns the IDs of the terminators that a line names, alone or as a list.
-func TerminatorsIn(m *event.Match) []string {
-	isSeparator := func(r rune) bool { return strings.ContainsRune(`[]", `, r) }
-	return strings.FieldsFunc(m.Capture(capture.Terminator), isSeparator)
 }

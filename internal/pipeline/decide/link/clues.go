@@ -189,15 +189,16 @@ func (s search) firstTimes() (clues []finding.Clue) {
 	return clues
 }
 
-// repairWindow returns the period in which a resolved incident must have been repaired: from just before its last
-// failure until its recovery.
+// repairWindow returns the period in which an incident that ended or stopped would have been repaired: from just before
+// its last failure until its recovery.
 func (g *group) repairWindow() (from, to time.Time, ok bool) {
-	from = event.Later(event.Earlier(g.last, g.Until.Time).Add(-together), g.start.Add(event.Nearby))
-	to = g.Until.Time
+	end := cmp.Or(g.Until.Time, g.last)
+	from = event.Later(event.Earlier(g.last, end).Add(-together), g.start.Add(event.Nearby))
+	to = end
 	if !to.After(g.last) { // the incident is dated by its last failure, which the repair followed
 		to = to.Add(event.Nearby)
 	}
-	return from, to, g.Status == diagnosis.Resolved && g.Until.After(from)
+	return from, to, (g.Status == diagnosis.Resolved || g.HasOnlyStopped) && end.After(from)
 }
 
 // isNew reports whether the node had not logged this type of message before, in at least minBaseline of log.

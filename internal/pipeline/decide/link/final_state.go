@@ -27,6 +27,18 @@ func (n *network) hasLostControlChannel(name string) bool {
 	return len(status.OfAll(n.History, channels, time.Time{}).Failing) > 0
 }
 
+// lackOfTerminator returns the sign that a service of g has had no terminator since its dials failed in g, if any.
+func (n *network) lackOfTerminator(g *group) subject.Sign {
+	for _, name := range g.Services.Names() {
+		lack := n.Dials.LackOfTerminator(name)
+		if lack.Line != nil && n.Dials.Tally(name, g.start, g.last).Failed > 0 &&
+			n.Dials.RecoveryOf(name, g.start, g.last).At.IsZero() {
+			return lack
+		}
+	}
+	return subject.Sign{}
+}
+
 // unrecoveredDial returns the last failed dial of an incident whose service is failing at the end of the logs, or the
 // zero time. If the service failed again later, that dial belongs to another incident.
 func (n *network) unrecoveredDial(g *group) (last time.Time) {

@@ -160,7 +160,7 @@ func isBriefDrop(s *health.Span) bool {
 }
 
 // noteDrop records in e if s loses its connection again, and no planned stop of the peer explains that. A redial is no
-// relapse, and neither is a brief drop by itself.
+// relapse, and neither is a brief drop by itself, unless several attempts failed.
 func (n *network) noteDrop(e *health.Recovery, node *nodes.Node, s *health.Span) {
 	isPlanned := n.History.PeriodsOf(s.Peer).At(s.Time.Add(event.Simultaneous)).State == diagnosis.MemberStopped
 	if s.State != connection.Down || isPlanned {
@@ -174,7 +174,7 @@ func (n *network) noteDrop(e *health.Recovery, node *nodes.Node, s *health.Span)
 	e.Drops = append(e.Drops, s.Time)
 	switch {
 	case len(s.Attempts) <= 1 && cmp.Or(s.Until, node.Last).Sub(s.Time) <= maxRedial:
-	case isBriefDrop(s):
+	case isBriefDrop(s) && len(s.Attempts) <= 1:
 		e.BriefDrop = s
 	default:
 		e.NoteLoss(s)

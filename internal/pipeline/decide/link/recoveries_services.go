@@ -56,8 +56,9 @@ func (n *network) serviceRecoveries(g *group) (recoveries health.Recoveries) {
 		if e.Repair = n.Dials.TerminatorAfter(service, failed.Last); e.Line == nil && e.Repair != nil {
 			e.Status, e.Line, e.Says = health.Back, e.Repair, "Service "+service+" got a terminator"
 		}
-		if at := n.emptiedAgain(service, e.Repair); !at.IsZero() {
-			e.NoteRelapse(at, "Service "+service+" lost its last terminator again")
+		emptied := n.Dials.Emptied(service)
+		if emptied != nil && e.Repair != nil && emptied.At.Sub(e.Repair.At) <= event.Unrelated {
+			e.NoteRelapse(emptied.At, "Service "+service+" lost its last terminator again")
 		}
 
 		// Too few dials may have failed again to be an incident of their own.

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/input/inventory"
+	"zlog/internal/model/dial"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -120,7 +121,7 @@ func (s *signSearch) namesService(m *event.Match) logic.Truth {
 	if name := m.Capture(capture.Service); name != "" {
 		return s.hasFailing([]string{name}, false)
 	}
-	return s.hasFailing(generic.Map(finding.TerminatorsIn(m), s.ownerOf), true)
+	return s.hasFailing(generic.Map(dial.TerminatorsIn(m), s.ownerOf), true)
 }
 
 // hasFailing reports whether one of some services fails. A name cannot be compared with a bare ID, or "" with anything.

@@ -14,6 +14,7 @@ import (
 	"zlog/internal/data/event/capture"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/change"
+	"zlog/internal/model/dial"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -312,7 +313,7 @@ func (s *signSearch) lastUndo(sign *rules.Sign, lines []*event.Match) (last *eve
 // isRebound reports whether m removes a terminator, and one that may be its replacement is created within minutes and
 // before the next removal. That is how the restart of a host looks.
 func (s *signSearch) isRebound(sign *rules.Sign, m *event.Match, related logic.Truth) bool {
-	if len(finding.TerminatorsIn(m)) == 0 {
+	if len(dial.TerminatorsIn(m)) == 0 {
 		return false
 	}
 

@@ -1,0 +1,67 @@
+package e2e
+
+import (
+	"testing"
+
+	"zlog/e2e/zlogtest"
+)
+
+func TestHosting_ServiceFailsUntilATerminatorStays(t *testing.T) {
+	t.Parallel()
+	const lost = "ctrl1: 07:00 controller-starts ctrl1, 07:01 terminator-added wiki, 09:00 terminator-removed wiki, " +
+		"09:00:10..09:30/20s circuit-fails wiki, 07:02..12:00/10m controller-runs"
+	for name, c := range map[string]struct {
+		logs, want string
+		alarmed    bool // the manual's hourly job
+	}{
+		"users give up":  {lost, "^✘.*ongoing.*No terminator has been created for wiki", true},
+		"it is repaired": {lost + ", 09:30 terminator-added wiki", "^●", false},
+		"another service is repaired": {
+			lost + ", 09:00:10..09:30/20s circuit-fails crm, 09:30 terminator-added crm", "^✘.*ongoing", true,
+		},
+		"its host flaps": {
+			lost + ", 09:10:05..09:32:05/2m terminator-added wiki, 09:10:08..09:32:08/2m terminator-removed wiki",
+			"^✘.*lost its last terminator again at 09:32:08", true,
+		},
+		"its host is stopped long after the repair": {
+			lost + ", 09:30 terminator-added wiki, 11:30 terminator-removed wiki", "^●", false,
+		},
+		"only a client's log": {
+			"anna: 07:00 tunneler-starts anna er1, 09:00..09:30/20s no-terminator wiki, 12:00 tunneler-runs",
+			"^✘.*stopped at 09:30:00, but no later success", false,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			logs := writeEntries(t, c.logs)
+			_, out, _ := zlogtest.Run(t, "", logs)
+			zlogtest.CheckText(t, zlogtest.Unwrap(out), c.want, "")
+			if code, out, _ := zlogtest.Run(t, "", logs, "--since", "1h", "--ongoing"); (code == 1) != c.alarmed {
+				t.Errorf("the last hour exits with %d:\n%s", code, out)
+			}
+		})
+	}
+}
+
+func TestHosting_DialShowsALostHost(t *testing.T) {
+	t.Parallel()
+	const (
+		hosted = "gw1: 07:00 tunneler-starts gw1 er1, 07:00:01 hosts wiki, 08:00..08:30 dial-arrives wiki; " +
+			"ctrl1: 07:00 controller-starts ctrl1, 07:01 terminator-added wiki"
+		removed = ", 09:00 terminator-removed wiki"
+	)
+	for name, c := range map[string]struct{ logs, want string }{
+		"it is hosted":           {hosted, "^✔"},
+		"it lost its terminator": {hosted + removed, `^\?.*last known terminator was removed at 09:00:00`},
+		"its host was stopped":   {hosted + "; gw1: 09:00 tunneler-stops", `^\?.*last known host, gw1`},
+		"it is hosted again":     {hosted + removed + ", 09:05 terminator-added wiki", "^✔"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			logs := writeEntries(t, c.logs)
+			_, out, _ := zlogtest.Run(t, "", "dial", "wiki", logs)
+			zlogtest.CheckText(t, zlogtest.Unwrap(out), c.want, "")
+			if code, out, _ := zlogtest.Run(t, "", logs); code != 0 {
+				t.Errorf("the diagnosis exits with %d before any dial has failed:\n%s", code, out)
+			}
+		})
+	}
+}
