@@ -8,7 +8,7 @@ COPY . .
 # zlog needs /tmp to buffer standard input that it reads twice, and the CA certificates to connect to log stores.
 ARG VERSION=
 RUN go generate ./... \
- && CGO_ENABLED=0 go build -trimpath -buildvcs=false -ldflags "-X zlog/cmd.releaseVersion=$VERSION" -o /root-of-image/zlog . \
+ && CGO_ENABLED=0 go build -trimpath -buildvcs=false -ldflags "-s -w -X zlog/cmd.releaseVersion=$VERSION" -o /root-of-image/zlog . \
  && mkdir -m 1777 /root-of-image/tmp \
  && install -D /etc/ssl/certs/ca-certificates.crt /root-of-image/etc/ssl/certs/ca-certificates.crt
 

@@ -27,7 +27,7 @@ parts: ## build man pages and completions into .release; set VERSION for a relea
 
 check: ## run every check whose tools are installed; .ci/run installs them
 	./check.sh
-	./check.sh release
+	./check.sh servers
 
 quick: ## run the fast checks
 	./check.sh $@

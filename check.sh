@@ -2,7 +2,8 @@
 # Runs the project's checks. Requires bash, Go and access to the Go module proxy or a populated module cache.
 #
 #   ./check.sh              run the linters and all tests, including the exhaustive ones
-#   ./check.sh release      test with real servers, a browser and the race detector, cross-compile and package
+#   ./check.sh servers      test with real servers, a browser and the race detector
+#   ./check.sh release      cross-compile, package, build twice, and look for known vulnerabilities
 #   ./check.sh quick        run gofmt, go vet, the rule samples and the fast tests
 #   ./check.sh exhaustive   run only the tests that "go test ./..." samples or skips, with all their cases
 #   ./check.sh ci           run everything that CI runs after "go test ./...", two steps at a time
@@ -22,10 +23,10 @@ axe=axe-core@4.14.2
 ruff=0.16.9
 victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.5
 
-source_steps=(format modules vet lint python lab rules leaks agree aftermath stories membership connections collected)
-release_steps=(stores kubernetes logql metrics page cross bench vulnerabilities)
-# No other step may run beside these. The first fills every core, and the others write to the checkout or copy it.
-lone_steps=(race package reproducible)
+source_steps=(lint format modules vet fix python lab rules leaks agree aftermath stories membership
+  connections collected)
+server_steps=(stores kubernetes logql metrics page)
+release_steps=(cross package reproducible bench vulnerabilities)
 # One for each operating system of a release, and both architectures. No code depends on their combination.
 platforms=(linux/amd64 darwin/arm64 windows/amd64)
 
@@ -72,6 +73,8 @@ do_vet() {
   go vet ./...
   go vet -C lab/raft ./...
 }
+
+do_fix() { go fix -diff ./...; }
 
 do_format() {
   local bad
@@ -130,7 +133,7 @@ do_leaks() { run_lab every-leak --seed 1 --sample 20; }
 do_aftermath() { run_lab aftermath --seed 1 --sample 12 --writes 50000 --max-failing 0.1; }
 
 # Tells a seeded sample of stories with a known end. No view may reassure, alarm, contradict another or blame a node.
-do_stories() { run_lab stories --seed 1 --sample 12 --only '^(process|connection)' --max-failing 0; }
+do_stories() { run_lab stories --seed 1 --sample 12 --max-failing 0; }
 
 # Scores the answers about cluster commands. Three of the 167 inputs are known to miss their patterns.
 do_membership() { run_lab membership --max-failing 0.018; }
@@ -424,11 +427,12 @@ count() { grep -cx "$1" "$scratch/results" || true; }
 
 case $* in
   '') run_in_order build "${source_steps[@]}" test ;;
-  release) run_in_order generate "${release_steps[@]}" "${lone_steps[@]}" ;;
+  servers) run_in_order generate "${server_steps[@]}" race ;;
+  release) run_in_order generate "${release_steps[@]}" ;;
   ci)
     run_in_order build
-    run_two_at_a_time exhaustive "${source_steps[@]}" "${release_steps[@]}"
-    run_in_order "${lone_steps[@]}"
+    run_two_at_a_time exhaustive "${source_steps[@]}" "${server_steps[@]}"
+    run_in_order race # it fills every core
     ;;
   *) run_in_order "$@" ;;
 esac
