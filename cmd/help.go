@@ -68,7 +68,10 @@ var commandGroups = []struct {
 	{"Maintain", []string{"export", "coverage", "drift"}},
 }
 
-// printHelp prints a command's description, examples and flags. If args contain -h, rarely used flags are omitted.
+// rareCommands are for those who maintain a whole pack of rules.
+var rareCommands = []string{"coverage", "drift"}
+
+// printHelp prints a command's description, examples and flags. If args contain -h, what is rarely used is omitted.
 func (e *env) printHelp(c *cobra.Command, args []string) {
 	h := &helpWriter{allFlags: !slices.Contains(args, "-h"), width: min(helpWidth, terminalWidth(e.out))}
 	if c.HasParent() {
@@ -123,7 +126,8 @@ func (h *helpWriter) commandList(c *cobra.Command) {
 	listed := map[*cobra.Command]bool{}
 	group := func(title string, subs []*cobra.Command) {
 		for _, sub := range subs {
-			if sub == nil || !sub.IsAvailableCommand() || listed[sub] {
+			if sub == nil || !sub.IsAvailableCommand() || listed[sub] ||
+				!h.allFlags && slices.Contains(rareCommands, sub.Name()) {
 				continue
 			}
 
