@@ -95,6 +95,13 @@ func TestUnits_AnyNameGivesTheAnswerOfThePackagedUnit(t *testing.T) {
 	}
 }
 
+func TestUnits_StartThatFailsAtOnceNeedsNoStartup(t *testing.T) {
+	t.Parallel()
+	const entries = "00:00 host-runs works, 05:00 works, 10:00 killed, 10:03 again starts missing, 30:00 host-runs"
+	_, out, _ := zlogtest.Run(t, unitJournal("ziti-gw", "Gateway", entries), "diagnose")
+	zlogtest.CheckText(t, out, "^✘", "")
+}
+
 func TestUnits_StepsControlTheUnitOfTheSite(t *testing.T) {
 	t.Parallel()
 	_, out, _ := zlogtest.Run(t, unitJournal("edge", "Edge node", "00:00 starts boots, 10:00 killed"), "diagnose")
@@ -219,5 +226,18 @@ func TestUnits_ReplacedContainerIsNoSign(t *testing.T) {
 		if got := strings.Contains(zlogtest.Unwrap(out), `could host services as "Exited`); got != isSign {
 			t.Errorf("beside a container that is %s old:\n%s", created, out)
 		}
+	}
+}
+
+func TestUnits_LaterPodEndsTheEventsOfTheOneBefore(t *testing.T) {
+	t.Parallel()
+	const (
+		killed = "LAST SEEN   TYPE   REASON   OBJECT   MESSAGE\n" +
+			"28m   Normal   Killing   pod/ziti-router-6d8f7b9c54-x2lqp   Container ziti-router failed liveness probe, will be restarted\n"
+		replaced = "26m   Normal   Started   pod/ziti-router-7c5b66d8f9-9wzhd   Started container ziti-router\n"
+	)
+	log := regexp.MustCompile(`(?m)^\S+ gw \S+ `).ReplaceAllString(unitJournal("", "", "00:00 boots, 25:00 works"), "")
+	for events, want := range map[string]string{killed: "^✘.*liveness", killed + replaced: "^●.*liveness"} {
+		zlogtest.CheckText(t, answerToFiles(t, map[string]string{"events.txt": events, "router.log": log}), want, "")
 	}
 }

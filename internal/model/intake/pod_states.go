@@ -101,6 +101,7 @@ type podOutput struct {
 	pods []diagnosis.PodLines
 	// By the line of an event: whether its failure is over, and the exit after which Kubernetes backs off.
 	isOver       map[int]bool
+	isReplaced   map[int]bool // a later pod of its deployment has been set up
 	backOffSince map[int]time.Time
 	// isHealthy has the pods that a list shows to have been up for long. A description does not say when it was made.
 	isHealthy  map[string]bool
@@ -114,17 +115,26 @@ func newPodOutput(source *diagnosis.Source) *podOutput {
 	pods := source.Pods
 	type podName struct{ namespace, name string }
 	lastSetUp := map[podName]diagnosis.PodEvent{} // a table of events has the rows of several pods in any order
+	type podSetUp struct {
+		diagnosis.PodEvent
+		pod string
+	}
+	latest := map[deployment]podSetUp{}
 	for _, pod := range pods {
 		name := podName{pod.Namespace, pod.Pod}
 		for _, e := range pod.Events {
 			if last, ok := lastSetUp[name]; diagnosis.ShowsSetUp(e.Reason) && (!ok || isLater(e, last)) {
 				lastSetUp[name] = e
+				if last, ok := latest[deploymentOf(&pod)]; !ok || isLater(e, last.PodEvent) {
+					latest[deploymentOf(&pod)] = podSetUp{e, pod.Pod}
+				}
 			}
 		}
 	}
 
 	output := &podOutput{
 		pods: pods, isOver: map[int]bool{}, backOffSince: map[int]time.Time{}, isHealthy: map[string]bool{},
+		isReplaced: map[int]bool{},
 	}
 	for _, list := range source.Listings {
 		for _, row := range list.Rows {
@@ -139,12 +149,15 @@ func newPodOutput(source *diagnosis.Source) *podOutput {
 			described = pod
 		}
 
+		next, hasNext := latest[deploymentOf(&pod)]
+		hasNext = hasNext && next.pod != pod.Pod && deploymentOf(&pod).name != ""
 		setUp, wasSetUp := lastSetUp[podName{pod.Namespace, pod.Pod}]
 		for _, e := range pod.Events {
 			precedesSetUp := diagnosis.PreventsSetUp(e.Reason) && wasSetUp && isLater(setUp, e)
 			container := containerNamed(described.Containers, e.Container)
 			probePassesNow := e.IsProbe && described.IsReady
 			output.isOver[e.Line] = precedesSetUp || probePassesNow || container.HasSucceeded()
+			output.isReplaced[e.Line] = hasNext && isLater(next.PodEvent, e)
 			output.backOffSince[e.Line] = container.Exit.Finished
 		}
 	}
@@ -174,6 +187,9 @@ func (o *podOutput) apply(m *event.Match, st *Stream, end time.Time) bool {
 		return m.Count > 1 // a repeat may be later
 	}
 	st.date(m, o.backOffSince[m.Line])
+	if o.isReplaced[m.Line] && m.Count == 1 {
+		addCapture(m, capture.PodReplaced, "yes")
+	}
 
 	i := sort.Search(len(o.pods), func(i int) bool { return o.pods[i].Last >= m.Line })
 	if i == len(o.pods) {

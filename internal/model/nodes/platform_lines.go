@@ -3,6 +3,7 @@ package nodes
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strings"
 
 	"zlog/internal/base/generic"
@@ -169,9 +170,12 @@ func (a *assigner) ownerOfUnit(n *Node, candidates []*Node, isNear bool) *Node {
 		proven = generic.Filter(candidates, hasNoUnit)
 	}
 
-	// A node logs its startup, so a unit that starts without one probably runs another program.
+	// A node logs its startup, so a unit that runs for a while without one probably runs another program.
+	exits := generic.Filter(failures, isExit)
 	startsAlone := func(m *event.Match) bool {
-		return isStart(m) && !slices.ContainsFunc(proven, func(p *Node) bool { return a.activityOf(p).mayStartAt(m) })
+		i := sort.Search(len(exits), func(i int) bool { return exits[i].Line > m.Line })
+		return isStart(m) && i < len(exits) && exits[i].LoggedAt.Sub(m.LoggedAt) > event.Simultaneous &&
+			!slices.ContainsFunc(proven, func(p *Node) bool { return a.activityOf(p).mayStartAt(m) })
 	}
 	if w.Tie == diagnosis.MayRunZiti && slices.ContainsFunc(n.Streams[0].Matches, startsAlone) {
 		w.Tie = diagnosis.Untied
