@@ -26,6 +26,12 @@ func TestHosting_ServiceFailsUntilATerminatorStays(t *testing.T) {
 		"its host is stopped long after the repair": {
 			lost + ", 09:30 terminator-added wiki, 11:30 terminator-removed wiki", "^●", false,
 		},
+		"another member creates a terminator": {lost + ", 09:31 terminator-applied", "^✘.*stopped at", false},
+		"the controller's log begins later": {
+			"anna: 07:00 tunneler-starts anna er1, 09:00..09:30/20s no-terminator wiki, 12:00 tunneler-runs; " +
+				"ctrl1: 11:00..12:00/10m controller-runs",
+			"^✘.*stopped at 09:30:00, but no later success", false,
+		},
 		"only a client's log": {
 			"anna: 07:00 tunneler-starts anna er1, 09:00..09:30/20s no-terminator wiki, 12:00 tunneler-runs",
 			"^✘.*stopped at 09:30:00, but no later success", false,
@@ -53,6 +59,7 @@ func TestHosting_DialShowsALostHost(t *testing.T) {
 		"it is hosted":           {hosted, "^✔"},
 		"it lost its terminator": {hosted + removed, `^\?.*last known terminator was removed at 09:00:00`},
 		"its host was stopped":   {hosted + "; gw1: 09:00 tunneler-stops", `^\?.*last known host, gw1`},
+		"another host remains":   {hosted + ", 10:00 controller-runs; gw1: 09:00 tunneler-stops", "^✔"},
 		"it is hosted again":     {hosted + removed + ", 09:05 terminator-added wiki", "^✔"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -63,5 +70,15 @@ func TestHosting_DialShowsALostHost(t *testing.T) {
 				t.Errorf("the diagnosis exits with %d before any dial has failed:\n%s", code, out)
 			}
 		})
+	}
+}
+
+func TestHosting_RestartDoesNotEndTheLossOfAServiceInUse(t *testing.T) {
+	t.Parallel()
+	const lost = "gw1: 07:00 tunneler-starts gw1 er1, 07:00:01 hosts wiki, 07:01..11:00/2m tunneler-runs, " +
+		"09:00 service-unavailable wiki, 09:20 tunneler-starts gw1 er1"
+	for logs, want := range map[string]string{lost: "^●", lost + ", 08:00..08:30 dial-arrives wiki": "^✘"} {
+		_, out, _ := zlogtest.Run(t, "", writeEntries(t, logs))
+		zlogtest.CheckText(t, out, want, "")
 	}
 }

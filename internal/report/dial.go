@@ -369,7 +369,7 @@ func (t *textReport) dialRow(s *diagnosis.DialSummary) string {
 	case s.Offline != "":
 		return "not dialed since " + t.mention(s.Offline) + " went offline; last dial " + t.dialTime(s.LastAttempt)
 	case s.Outdated:
-		return "not dialed since an outage began; last dial " + t.dialTime(s.LastAttempt)
+		return "not dialed since an outage began or its host left; last dial " + t.dialTime(s.LastAttempt)
 	case s.Resolved:
 		return counts + "; no later success is logged"
 	case s.IncidentFailures > 0:

@@ -29,7 +29,7 @@ captures:
     - {field: text, regex: 'polic(y|ies) .*failed|no policies provide access|access denied|does not have (dial )?access', text: ingress-router no-policy}
     - {field: text, regex: 'invalid edge router for session|may not be used for service', text: controller router-not-allowed}
     - {field: text, regex: 'invalid (api[ -])?session|session invalid|does not belong to api session', text: controller stale-session}
-    - {field: text, regex: 'invalid service|service not found', text: controller service-unknown}
+    - {field: text, regex: 'invalid service|service (with id \S+ )?not found', text: controller service-unknown}
     - {field: text, regex: 'tunneling not enabled', text: controller no-tunneling}
     - {field: text, regex: 'encryption required on service', text: controller no-encryption}
     - {field: text, regex: 'no controller available', text: controller no-controller}
@@ -38,7 +38,7 @@ captures:
   dial-instance: [{field: text, regex: 'has no terminators for instanceId ([^\s"\])]+)'}]
   dial-circuit: [circuitId, {field: text, regex: '\[[cs]/([^\]\s]+)\]'}]
   # The ID has the form INSTANCE@SERVICE if the client dialed a specific instance.
-  dial-service-id: [{field: serviceId, regex: '@([^@]+)$'}, serviceId, {field: text, regex: '\bservice (\S+) has no '}]
+  dial-service-id: [{field: serviceId, regex: '@([^@]+)$'}, serviceId, {field: text, regex: '\bservice (\S+) has no '}, {field: text, regex: '\bservice with id (\S+) not found'}]
   dial-from: [routerId, {field: text, regex: 't route from (\S+) -'}]
   dial-to: [{field: text, regex: 't route from \S+ -(?:>|\\u003e) ([^\s"),\]]+)'}, {field: text, regex: ' on \[r/([^\]]+)\]'}]
   dial-server: [{field: text, regex: 'dial (?:tcp|udp)\d? (\S+:\d+): '}, {field: text, regex: 'dial (?:tcp|udp)\d?: lookup (\S+)'}]

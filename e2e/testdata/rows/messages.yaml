@@ -104,6 +104,7 @@ router-silent: '{"level":"error","msg":"heartbeat not received in time, closing 
 router-deleted: '{"level":"info","msg":"processing router delete","routerId":"$1"}'
 terminator-created: '{"level":"info","msg":"created terminator","routerId":"$1","service":"$2","serviceId":"id-$2"}'
 terminator-added: '{"level":"info","msg":"created terminator","routerId":"er1","service":"$1","serviceId":"id-$1","terminatorId":"t-$1"}'
+terminator-applied: '{"level":"info","index":"$N","msg":"apply log with type *model.CreateEdgeTerminatorCmd"}'
 terminator-removed: '{"level":"info","msg":"removed terminators","routerId":"er1","terminatorIds":["t-$1"]}'
 identity-disabled: '{"level":"error","msg":"authentication failed, identity is disabled (disabledAt: 2026-11-22 08:59:00 +0000 UTC, disabledUntil: <nil>)","identityId":"$1"}'
 abstains: '{"level":"warning","msg":"not part of stable configuration, aborting election"}'

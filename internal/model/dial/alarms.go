@@ -46,7 +46,7 @@ func (a serviceAnalysis) lacksTerminator() bool {
 	if len(a.failing) == 0 || a.LackOfTerminator(a.Service).Line == nil {
 		return false
 	}
-	if emptied := a.Emptied(a.Service); emptied != nil {
+	if emptied := a.emptied(a.Service); emptied != nil {
 		return a.around.HostingUntil.Sub(event.Earlier(emptied.At, a.Since())) > minIncidentDuration
 	}
 	return a.lastFailure().lastTime().Sub(a.Since()) > minIncidentDuration && !a.seriesOf(a.failing).IsTwoBursts()

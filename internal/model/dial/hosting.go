@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
@@ -17,10 +18,12 @@ import (
 // A hosting is the record of one service's terminators, from the controllers' logs.
 type hosting struct {
 	// hostedAt has the times of the new terminators that stayed or carried a dial, and hostedBy their lines.
-	hostedAt []time.Time
-	hostedBy []*event.Match
-	emptied  *event.Match // the removal of its last known terminator, unless another has followed
-	isGone   bool         // the service was deleted
+	hostedAt  []time.Time
+	hostedBy  []*event.Match
+	emptied   *event.Match // the removal of its last known terminator, unless another has followed
+	isGone    bool         // the service was deleted
+	isListed  bool         // a list of terminators has one for it
+	reachedAt time.Time    // the last dial that had a terminator
 
 	live    map[string]bool // the IDs of its terminators
 	settled int             // how many of hostedAt precede the present terminators
@@ -32,8 +35,16 @@ func TerminatorsIn(m *event.Match) []string {
 	return strings.FieldsFunc(m.Capture(capture.Terminator), isSeparator)
 }
 
-// followTerminators sets n.hostings.
+// followTerminators sets n.hostings, and shortens the period in which the logs would show a terminator.
 func (n *Network) followTerminators() {
+	named := generic.Map(n.registered, n.timeOf)
+	slices.SortFunc(named, time.Time.Compare)
+	for _, at := range n.around.Creations { // a member whose log is missing may have created it
+		if _, isNamed := health.FirstBetween(named, at.Add(-event.Simultaneous), at.Add(event.Simultaneous)); !isNamed {
+			n.around.HostingFrom = event.Later(n.around.HostingFrom, at.Add(1))
+		}
+	}
+
 	lines := slices.Clone(n.registered)
 	for _, c := range n.changeLines {
 		if c.Line.Capture(capture.Terminator) != "" || c.Line.Capture(capture.Entity) == "services" {
@@ -43,6 +54,18 @@ func (n *Network) followTerminators() {
 	slices.SortStableFunc(lines, func(a, b *event.Match) int { return n.timeOf(a).Compare(n.timeOf(b)) })
 
 	n.hostings = map[string]*hosting{}
+	for _, service := range n.listed {
+		n.ensureHosting(n.names.Services.Name(service)).isListed = true
+	}
+	for service, dials := range n.byService {
+		h := n.ensureHosting(service)
+		for _, o := range dials {
+			if o.ok && !o.superseded || o.reach() == ReachedHost {
+				h.reachedAt = event.Later(h.reachedAt, o.lastTime())
+			}
+		}
+	}
+
 	serviceOf := map[string]string{}
 	for _, m := range lines {
 		switch service := cmp.Or(m.Capture(capture.Service), m.Capture(capture.Name)); {
@@ -74,7 +97,7 @@ func (n *Network) hostingOf(service string) *hosting {
 	return cmp.Or(n.hostings[n.names.Services.Name(service)], &hosting{})
 }
 
-// removeTerminator notes that a service lost a terminator. If that was its last, and it was hosted only for minutes in
+// removeTerminator notes that a service lost a terminator. If that was its last, and it was hosted only for seconds in
 // which no dial succeeded, those terminators repaired nothing.
 func (n *Network) removeTerminator(service, id string, line *event.Match) {
 	h := n.hostings[service]
@@ -88,17 +111,25 @@ func (n *Network) removeTerminator(service, id string, line *event.Match) {
 	h.emptied = n.cite(line)
 	from := h.hostedAt[h.settled]
 	_, wasUsed := health.FirstBetween(n.successesOn(route{service: service}), from, h.emptied.At)
-	if !wasUsed && h.emptied.At.Sub(from) < event.Related {
+	if !wasUsed && h.emptied.At.Sub(from) < event.Nearby {
 		h.hostedAt, h.hostedBy = h.hostedAt[:h.settled], h.hostedBy[:h.settled]
 	}
 	h.settled = len(h.hostedAt)
 }
 
-// Emptied returns the line in which a service lost its last known terminator, or nil if it has been hosted or dialed
-// since, or was deleted. The logs may have begun after the creation of another.
-func (n *Network) Emptied(service string) *event.Match {
-	if h := n.hostingOf(service); h.emptied != nil && n.staysUnhosted(service, h.emptied.At) {
+// LastRemoval returns the line in which a service lost its last known terminator, or nil if it has been hosted or
+// dialed since. The logs may have begun after the creation of another.
+func (n *Network) LastRemoval(service string) *event.Match {
+	if h := n.hostingOf(service); h.emptied != nil && h.reachedAt.Sub(h.emptied.At) <= event.Simultaneous {
 		return h.emptied
+	}
+	return nil
+}
+
+// emptied is LastRemoval if the logs would show another terminator, and the service was not deleted.
+func (n *Network) emptied(service string) *event.Match {
+	if line := n.LastRemoval(service); line != nil && n.staysUnhosted(service, line.At) {
+		return line
 	}
 	return nil
 }
@@ -153,23 +184,27 @@ func (n *Network) unhostedRun(failures []*observation) []*observation {
 	return failures
 }
 
-// staysUnhosted reports whether the controllers' logs go on after a time, and no line shows the service to be hosted,
-// dialed or deleted since. Any controller of a cluster may create a terminator, so the logs of all are needed.
+// staysUnhosted reports whether the logs would show a terminator after a time, and no line or list shows the service to
+// be hosted, dialed or deleted since.
 func (n *Network) staysUnhosted(service string, since time.Time) bool {
 	h := n.hostingOf(service)
-	if h.isGone || !event.HasDate(since) || n.around.HostingUntil.Before(since) {
+	if h.isGone || h.isListed || !n.showsHostingAt(since) || h.reachedAt.Sub(since) > event.Simultaneous {
 		return false
 	}
 
-	from := since.Add(-event.Simultaneous) // dials fail up to the moment of a creation
-	if h.emptied != nil {
-		from = since
+	if h.emptied == nil {
+		since = since.Add(-event.Simultaneous) // dials fail up to the moment of a creation
 	}
-	_, isHosted := health.FirstBetween(h.hostedAt, from, time.Time{})
-	successes := n.successesOn(route{service: n.names.Services.Name(service)})
-	_, isDialed := health.FirstBetween(successes, since.Add(event.Simultaneous), time.Time{})
-	return !isHosted && !isDialed
+	_, isHosted := health.FirstBetween(h.hostedAt, since, time.Time{})
+	return !isHosted
 }
+
+func (n *Network) showsHostingAt(at time.Time) bool {
+	return event.HasDate(at) && !at.Before(n.around.HostingFrom) && !at.After(n.around.HostingUntil)
+}
+
+// IsDeleted reports whether an event shows that a service was deleted.
+func (n *Network) IsDeleted(service string) bool { return n.hostingOf(service).isGone }
 
 // judgeHosting withdraws the all-clear for a service that has lost its last known host since its last dial.
 func (n *Network) judgeHosting(s *ServiceState) {
@@ -178,7 +213,7 @@ func (n *Network) judgeHosting(s *ServiceState) {
 		return
 	}
 
-	if line := n.Emptied(d.Service); line != nil {
+	if line := n.emptied(d.Service); line != nil {
 		d.scope = "Its last known terminator was removed at " + event.TimeOfDay(line.At) + "."
 	} else if host, line := n.lastHostLeft(d); line != nil {
 		d.scope = "Its last known host, " + host + ", stopped hosting it at " + event.TimeOfDay(line.At) + "."
@@ -203,6 +238,9 @@ func (n *Network) lastHostLeft(d *Dial) (host string, last *event.Match) {
 		}
 	}
 	if last == nil || d.lastAttempt().After(last.At) || n.NextTerminator(d.Service, last.At) != nil {
+		return "", nil
+	}
+	if h := n.hostingOf(d.Service); h.isListed || len(h.live) > 0 && n.showsHostingAt(last.At) { // it has another host
 		return "", nil
 	}
 	return host, last

@@ -1,6 +1,7 @@
 package dial
 
 import (
+	"cmp"
 	"maps"
 	"time"
 
@@ -25,6 +26,7 @@ type logSet struct {
 
 	changeLines []*changeLine
 	terminators map[string]map[string]bool // IDs of the routers that had a terminator, by service name or ID
+	listed      []string                   // the services in lists of terminators
 	registered  []*event.Match             // the lines that report a new terminator
 }
 
@@ -164,6 +166,12 @@ func (s *logSet) merge(later *logSet) {
 
 // addListed adds the names and the terminator in one row of a list.
 func (s *logSet) addListed(row Listed) {
+	if service := cmp.Or(row.ServiceID, row.ServiceName); service != "" {
+		s.listed = append(s.listed, service)
+		if row.ServiceID == "" { // a table has no IDs to name
+			return
+		}
+	}
 	if row.RouterName != row.RouterID {
 		s.names.Routers.Add(row.RouterName, row.RouterID)
 	}

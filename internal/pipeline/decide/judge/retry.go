@@ -164,9 +164,22 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 		}
 
 		subject := health.Subject{Name: name, Lines: lines, Successes: j.withReplacements(p, successes, lines)}
+		if service := lines[0].Capture(capture.Service); p.Granted && p.Once && len(p.subject) > 0 && service != "" {
+			served, _ := j.Dials.HostSuccesses(node, service, lines[0].At)
+			subject.IsMissedAfter = func(start time.Time) bool {
+				isWanted := len(served) > 0 || j.stayedUnusable(service, start)
+				return isWanted && !j.Dials.IsDeleted(service)
+			}
+		}
 		r.Subjects = append(r.Subjects, subject)
 	}
 	return r
+}
+
+// stayedUnusable reports whether the dials of a service failed around a restart, and for longer than it would explain.
+func (j *judge) stayedUnusable(service string, start time.Time) bool {
+	dials := j.Dials.Tally(service, start, start.Add(health.LateFailure))
+	return dials.Failed > 1 && dials.Dials <= dials.Failed && dials.Last.Sub(start) > event.Nearby/2
 }
 
 // sustainedOutagesOf returns the periods in which dials kept failing and sig may show why. A failed connection can be

@@ -160,7 +160,7 @@ func isBriefDrop(s *health.Span) bool {
 }
 
 // noteDrop records in e if s loses its connection again, and no planned stop of the peer explains that. A redial is no
-// relapse, and neither is a brief drop by itself, unless several attempts failed.
+// relapse, and neither is a brief drop by itself, unless errors follow.
 func (n *network) noteDrop(e *health.Recovery, node *nodes.Node, s *health.Span) {
 	isPlanned := n.History.PeriodsOf(s.Peer).At(s.Time.Add(event.Simultaneous)).State == diagnosis.MemberStopped
 	if s.State != connection.Down || isPlanned {
@@ -171,10 +171,11 @@ func (n *network) noteDrop(e *health.Recovery, node *nodes.Node, s *health.Span)
 	if s.Kind == diagnosis.ControlChannel {
 		maxRedial = event.Simultaneous
 	}
+	isError := func(m *event.Match) bool { return m.Level >= event.LevelError }
 	e.Drops = append(e.Drops, s.Time)
 	switch {
 	case len(s.Attempts) <= 1 && cmp.Or(s.Until, node.Last).Sub(s.Time) <= maxRedial:
-	case isBriefDrop(s) && len(s.Attempts) <= 1:
+	case isBriefDrop(s) && !slices.ContainsFunc(node.MatchesBetween(s.Time.Add(maxRedial), s.Until), isError):
 		e.BriefDrop = s
 	default:
 		e.NoteLoss(s)

@@ -56,8 +56,8 @@ func (n *network) serviceRecoveries(g *group) (recoveries health.Recoveries) {
 		if e.Repair = n.Dials.TerminatorAfter(service, failed.Last); e.Line == nil && e.Repair != nil {
 			e.Status, e.Line, e.Says = health.Back, e.Repair, "Service "+service+" got a terminator"
 		}
-		emptied := n.Dials.Emptied(service)
-		if emptied != nil && e.Repair != nil && emptied.At.Sub(e.Repair.At) <= event.Unrelated {
+		emptied := n.Dials.LastRemoval(service)
+		if emptied != nil && emptied.At.After(failed.Last) && emptied.At.Sub(failed.Last) <= event.Unrelated {
 			e.NoteRelapse(emptied.At, "Service "+service+" lost its last terminator again")
 		}
 
