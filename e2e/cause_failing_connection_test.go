@@ -141,6 +141,28 @@ func TestAttempts_TheirErrorDecides(t *testing.T) {
 	})
 }
 
+func TestAttempts_FailedLinkDialsOutrankMissingLink(t *testing.T) {
+	t.Parallel()
+	logs := func(peer ...string) map[string][]string {
+		return map[string][]string{
+			"er1": {
+				"08:00 router-starts er1", "08:00:01 link-back er2", "08:00..08:59 router-runs", "09:00 router-stops",
+				"09:00:05 router-starts er1", "09:01..09:30 router-runs",
+			},
+			"er2":  append([]string{"08:00 router-starts er2", "08:00..09:30 router-runs"}, peer...),
+			"anna": {"09:01..09:30/1m dial-fails wiki can't_route_from_er1_->_er2"},
+		}
+	}
+
+	checkConnectionCases(t, map[string]connectionCase{
+		"no router dials it": {logs: logs(), fault: "router-without-links"},
+		"the dials of its peer are refused": {
+			logs:  logs("09:00:06..09:30/1m link-error er1 dial_tcp_127.0.0.1:3022:_connect:_connection_refused"),
+			fault: "address-refuses-connections", says: "127.0.0.1:3022",
+		},
+	})
+}
+
 func TestAttempts_TargetShowsWhoAnswered(t *testing.T) {
 	t.Parallel()
 	const during = "09:00:01..09:30/13s "
@@ -165,6 +187,10 @@ func TestAttempts_TargetShowsWhoAnswered(t *testing.T) {
 		"it logs the alerts": {
 			logs:  with(otherCAError, runningController(during+"handshake-fails "+badCertAlert)...),
 			fault: plain, says: "ctrl1 logged the same handshakes", omits: "pass TLS through",
+		},
+		"it logs only hang-ups, as an inspecting proxy causes": {
+			logs:  with(otherCAError, runningController(during+"handshake-fails EOF")...),
+			fault: plain, says: "proxy", omits: "logged the same handshakes",
 		},
 		"it logs them beside those of a stale client": {
 			logs: with(otherCAError, runningController(during+"handshake-fails "+badCertAlert,

@@ -200,10 +200,9 @@ signatures:
     harmless-note: This is expected for a few seconds after a router or link comes up.
     retried: {subject: [error]}
     meaning: >-
-      The initiating and terminating routers are online, but no usable path connects them, so dials fail. The error
-      lists one pair of router IDs per terminator.
-    resolved-meaning: >-
-      The initiating and terminating routers were online, but no usable path connected them, so dials failed.
+      No usable path connects the initiating and terminating routers, so dials fail. The error lists one pair of router
+      IDs per terminator.
+    resolved-meaning: No usable path connected the initiating and terminating routers, so dials failed.
     causes:
       - cause: Neither router has a link listener that the other can reach, and no public router connects them.
         check: run `ziti fabric list links` and `ziti fabric list routers 'limit none'`.

@@ -144,8 +144,7 @@ signatures:
     effect: start-failed
     meaning: >-
       The controller exits because its server certificate is not valid for the host in
-      `ctrl.options.advertiseAddress`. DNS is not at fault. Before 1.4, the controller starts and its peers reject the
-      certificate instead.
+      `ctrl.options.advertiseAddress`. Before 1.4, the controller starts and its peers reject the certificate instead.
     causes:
       - The certificate was renewed without this hostname or IP address.
       - The advertise address changed or is misspelled, in which case the error lists the original name.

@@ -217,7 +217,7 @@ signatures:
       suffrage: {shared: suffrage}
       why: {text: refused}
     harmless-note: A planned restart typically causes 10 to 20 of these messages over a few seconds.
-    meaning: The peer's host is reachable, but no process is listening on that port.
+    meaning: No process is listening on that port, or a firewall rejected the connection.
     causes:
       - The peer is stopped, crashed or still starting, in which case its log ends or shows `starting ziti-controller`.
       - The peer's `ctrl.options.advertiseAddress` has the wrong port, if every dial has failed while the peer is up.

@@ -58,9 +58,7 @@ signatures:
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: controller internal-error}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
     harmless-note: Never.
-    meaning: >-
-      The controller failed to generate an ID for the circuit. The client, the routers and the service are not at
-      fault.
+    meaning: The controller failed to generate an ID for the circuit.
     steps:
       - investigate: Read the controller's log for the underlying error.
         command: "@log ziti-controller | @search 'responded with error'"

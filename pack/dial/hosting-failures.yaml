@@ -287,8 +287,7 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      The overlay delivers dials to {dial.services}, but {dial.server|the backend server} does not respond. A reachable
-      host would refuse connections to a closed port, so the packets are being dropped. {dial.whom}
+      The overlay delivers dials to {dial.services}, but {dial.server|the backend server} does not respond. {dial.whom}
     resolved-summary: >-
       The overlay delivered dials to {dial.services}, but {dial.server|the backend server} did not respond.
       {dial.changed| }

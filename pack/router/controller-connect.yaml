@@ -36,12 +36,8 @@ signatures:
           Connection refused means that the address is reachable, but that nothing accepts connections on that port.
         resolved-meaning: The address was reachable, but nothing accepted connections on that port.
         if: {text: [connection refused], not-text: [lookup], state: connect-fails}
-      - cause: >-
-          A reachable host with a stopped controller would refuse the connection, so the packets are not getting
-          through.
-        resolved-meaning: >-
-          A reachable host with a stopped controller would have refused the connection, so the packets did not get
-          through.
+      - cause: No response arrives from that address.
+        resolved-meaning: No response arrived from that address.
         if: {text: [i/o timeout, no route to host], not-text: [lookup], state: connect-fails}
       - id: eof
         cause: >-

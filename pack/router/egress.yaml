@@ -229,7 +229,7 @@ signatures:
       - cause: The host.v1 config uses `127.0.0.1`, which is the router's own host or container.
         if: {text: [127.0.0.1]}
       - id: too-many-open
-        cause: The router has run out of file descriptors; the backend server is not at fault.
+        cause: The router has run out of file descriptors.
         check: review `LimitNOFILE` for the router's service.
         if: {text: [too many open files]}
     steps:

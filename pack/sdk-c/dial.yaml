@@ -271,9 +271,7 @@ signatures:
     capture: [ctx, connId, marker, service]
     harmless-note: One or two failures are expected while a controller restarts.
     retried: {}
-    meaning: >-
-      The router accepted the dial but could not get a circuit created. The client's network and policies are not at
-      fault.
+    meaning: The router accepted the dial but could not get a circuit created.
     resolved-meaning: The router accepted the dials but could not get circuits created.
     causes:
       - cause: The controller is overloaded or restarting.

@@ -557,7 +557,7 @@ signatures:
     severity: critical
     texts:
       - unaligned 64-bit atomic operation # go, runtime/internal/atomic/unaligned.go
-    meaning: This version has a bug that affects only 32-bit builds. The configuration is not at fault.
+    meaning: This version has a bug that affects only 32-bit builds.
     steps:
       - repair: Upgrade to the latest release. Avoid OpenZiti 1.1.13 to 1.6.5, which have a similar crash.
         upgrades: affected-node

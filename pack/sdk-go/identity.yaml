@@ -477,7 +477,7 @@ signatures:
       - expected args[1] was nil, unexpected # sdk-golang/ziti/ziti.go, from 1.5.3
     meaning: >-
       An event's arguments did not match the types that its listener expects. This is a bug in the application or the
-      SDK, not a network problem.
+      SDK.
     causes:
       - cause: The application emits its own events under SDK event names.
     steps:

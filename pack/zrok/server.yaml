@@ -768,7 +768,7 @@ signatures:
       - password not valid for request '%s' # zrok/controller/register.go
       - missing email or password # zrok/controller/login.go
     harmless-note: This is expected when users request a name that is taken or a resource that they do not own.
-    meaning: The user received an error; the controller itself is healthy.
+    meaning: The controller rejected the request, and the user received an error.
 
   - id: zrok-no-traffic-measured
     title: zrok has no traffic metrics for an account

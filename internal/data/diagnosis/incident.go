@@ -34,6 +34,7 @@ type Impact struct {
 	UntracedDials int `json:"untraced_dials,omitempty"`
 
 	FailsDials bool `json:"-" clone:"keep"` // dials are among the failing operations, even if no log counts them
+	FailsBinds bool `json:"-" clone:"keep"` // so is the hosting of a service
 	// FailedAtOnset is set if dials kept working, except in the first minute.
 	FailedAtOnset bool `json:"-" clone:"keep"`
 	// Offline lists the tunnelers that got through the start of the incident, but can no longer dial or host services.
@@ -47,6 +48,8 @@ type DialTally struct {
 	Last    Time   `json:"last"`
 	Failed  int    `json:"failed"`
 	Dials   int    `json:"dials,omitempty"` // all from First to Last; 0 if the logs cannot tell
+
+	HasOnlyID bool `json:"-" clone:"keep"` // no line pairs Service, which is an ID, with a name
 }
 
 // Phrase says how many dials failed, as "at least 42 of 50 dials". Logs that were not provided may show more.
@@ -68,11 +71,22 @@ func (t DialTally) describe(noun string) string {
 	return failed + noun
 }
 
-// Total adds up the dials of all services.
-func (i *Impact) Total() (sum DialTally) {
+// Total adds up the dials of all services. A client logs a service's name and a controller its ID, so the same dials
+// may have a tally of each kind, and only the kind with more failures counts.
+func (i *Impact) Total() DialTally {
+	named, unnamed := i.sum(false), i.sum(true)
+	if unnamed.Failed > named.Failed {
+		return unnamed
+	}
+	return named
+}
+
+func (i *Impact) sum(hasOnlyID bool) (sum DialTally) {
 	for _, t := range i.Dials {
-		sum.Failed += t.Failed
-		sum.Dials += t.Dials
+		if t.HasOnlyID == hasOnlyID {
+			sum.Failed += t.Failed
+			sum.Dials += t.Dials
+		}
 	}
 
 	if slices.ContainsFunc(i.Dials, func(t DialTally) bool { return t.Dials == 0 }) {

@@ -144,5 +144,7 @@ func (n *Network) Tally(service string, from, to time.Time) diagnosis.DialTally 
 	l := n.outcomeLogOf(service)
 	tally := l.tally(l.index(from), l.index(to.Add(1)))
 	tally.Service = service
+	all := n.byService[service]
+	tally.HasOnlyID = len(all) > 0 && all[0].serviceID == service
 	return tally
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event/dialstep"
 )
@@ -26,7 +27,11 @@ func (n *Network) recordAffectedScope(d *Dial) {
 		return
 	}
 
-	unaffected, affected := clientsOf(successes), clientsOf(d.failing)
+	// d.failing has only the failures that no success has followed.
+	failures := generic.Filter(d.all, func(o *observation) bool {
+		return !o.ok && !o.superseded && !o.lastTime().Before(since)
+	})
+	unaffected, affected := clientsOf(successes), clientsOf(failures)
 	for client := range affected {
 		delete(unaffected, client)
 	}
@@ -40,13 +45,13 @@ func (n *Network) recordAffectedScope(d *Dial) {
 		d.scope = others + " can still dial the service."
 		return
 	}
-	if countClients(d.failing) == 1 {
+	if countClients(failures) == 1 {
 		d.oneClient = true
 		client := cmp.Or(n.failingClient(d), "one client")
 		d.scope = fmt.Sprintf("Dials from %s fail, while %s can dial the service.", client, others)
 		return
 	}
-	d.scope = fmt.Sprintf("At least %d clients are affected; %s can dial the service.", countClients(d.failing), others)
+	d.scope = fmt.Sprintf("At least %d clients are affected; %s can dial the service.", countClients(failures), others)
 }
 
 // countClients returns the number of clients behind some dials. Routers and hosts may know a client by different names,

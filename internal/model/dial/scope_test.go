@@ -27,6 +27,8 @@ func TestScope_NamesWhoIsAffected(t *testing.T) {
 		"all": {[]*event.Match{refused(1, "08:00:00", "anna", "db:1"), refused(2, "08:05:00", "ben", "db:1")}, ""},
 		"one of many": {append(others(1, 30), refused(90, "08:00:00", "anna", "db:1"), refused(91, "08:10:00", "anna", "db:1")),
 			"Dials from anna fail, while 29 other clients can dial the service."},
+		"the other client failed too": {append(others(6, 7), refused(90, "08:00:00", "anna", "db:1"), refused(91, "08:05:00", "c6", "db:1"),
+			refused(92, "08:10:00", "anna", "db:1")), ""},
 		"one address": {append(others(1, 9, "server db2:1"), refused(90, "08:00:00", "anna", "db:1"), refused(91, "08:05:00", "ben", "db:1")),
 			"Dials to db:1 fail, while another address of the service works."},
 		"failing clients unknown": {append(others(1, 9), failedDial("ctrl", 1, at("08:00:00"), "controller", path, "service billing")), ""},

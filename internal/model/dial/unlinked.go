@@ -44,8 +44,7 @@ func (n *Network) UnlinkingRestart(from, to time.Time) *event.Match {
 }
 
 // unlinkingStart returns the line about the start of the router process that ran at a time, if the failures began with
-// that restart, and the router had a link until then and none since. It returns nil if some router tried to establish
-// such a link, because its error says more, or if the former peers were offline.
+// that restart, and the router had a link until then and none since. It returns nil if the former peers were offline.
 func (a serviceAnalysis) unlinkingStart(l *processLog, at time.Time) *event.Match {
 	current := l.node.Periods.At(at).Process
 	i := slices.Index(l.node.Lifetimes, current)
@@ -79,7 +78,8 @@ func (a serviceAnalysis) unlinkingStart(l *processLog, at time.Time) *event.Matc
 
 	for node, all := range a.around.Connections {
 		if slices.ContainsFunc(all, func(s *health.Span) bool {
-			return peerOfLink(s, node, l.node.Name) != "" && showsLinkActivity(s, previous.To(), current.From(), at)
+			cameUp := s.State == connection.Up && !s.Time.Before(current.From()) && !s.Time.After(at)
+			return cameUp && peerOfLink(s, node, l.node.Name) != ""
 		}) {
 			return nil
 		}
@@ -113,16 +113,4 @@ func peerOfLink(s *health.Span, node, router string) string {
 		return ends[1-i]
 	}
 	return ""
-}
-
-// showsLinkActivity reports whether the link of s came up between the start of a router and a later time, or a dial of
-// it failed since the preceding exit. Failures in the first minute are left out, because every restart causes them.
-func showsLinkActivity(s *health.Span, exit, start, until time.Time) bool {
-	if s.Time.After(until) {
-		return false
-	}
-	if s.State == connection.Up {
-		return !s.Time.Before(start)
-	}
-	return len(s.Attempts) > 0 && s.Last.Sub(exit) > event.Nearby
 }

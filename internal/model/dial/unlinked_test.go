@@ -37,7 +37,6 @@ func TestUnlinkingRestart(t *testing.T) {
 		"no service is known":    {slices.Concat(restarted, lines{failedDial("ctrl", 9, at("08:20:00"), "controller", "path no-path", "to r2")}), true},
 		"another router":         {slices.Concat(restarted, fails("to r3", "08:01:00", "08:20:00")), false},
 		"it has a new link":      {slices.Concat(restarted, link(5, "08:00:06", "up"), toIt), false},
-		"its link dials fail":    {slices.Concat(restarted, link(5, "08:05:00", "failed"), toIt), false},
 		"it never had a link":    {slices.Concat(starts(1, "07:00:00"), restart, toIt), false},
 		"it has only started":    {slices.Concat(restarted, fails("to r2", "08:00:10", "08:00:20")), false},
 		"dials failed before":    {slices.Concat(restarted, fails("to r2", "07:55:00", "08:01:00", "08:20:00")), false},

@@ -126,9 +126,7 @@ func (o *Outcome) involvedNodes(
 
 // unhostedServices returns the services that an occurrence of d affects, if it is of a kind that prevents binds.
 func unhostedServices(d *diagnosis.Diagnosis, oc *diagnosis.Occurrence) []string {
-	layer := d.Layer
-	preventsBinds := layer == diagnosis.RaftLayer || layer == diagnosis.BindLayer
-	if d.Impact == nil || !isReported(d, oc) || !preventsBinds {
+	if d.Impact == nil || !isReported(d, oc) || d.Layer != diagnosis.RaftLayer && !d.Impact.FailsBinds {
 		return nil
 	}
 	return d.Impact.Services

@@ -167,6 +167,8 @@ func TestFindings_Impact(t *testing.T) {
 		{"a vague failure says nothing", statement("vague@t1 0", inc{}, impact{Redundant: true}), "Every dial in the logs succeeded in the meantime."},
 		{"a router is no client", statement("rejected@r1 0", inc{}, impact{}), ""},
 		{"dials are counted", counts(1, diagnosis.DialTally{Failed: 2, Dials: 5}), " (at least 2 of 5 between the first and the last failure)"},
+		{"a name and an ID may be one service", counts(2, diagnosis.DialTally{Failed: 3}, diagnosis.DialTally{Failed: 2, HasOnlyID: true}), " (at least 3)"},
+		{"two names are not", counts(2, diagnosis.DialTally{Failed: 3}, diagnosis.DialTally{Failed: 2}), " (at least 5)"},
 		{"without a total", counts(1, diagnosis.DialTally{Failed: 2}), " (at least 2)"},
 		{"dials without a service", untracedDials(&impact{UntracedDials: 1200}), "At least 1,200 dials failed."},
 		{"a few beside many", untracedDials(&impact{UntracedDials: 3, Dials: []diagnosis.DialTally{{Failed: 40}}}), ""},

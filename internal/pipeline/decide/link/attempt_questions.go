@@ -202,7 +202,8 @@ func reconnectedAtOnce(h *hypothesis) answer {
 	return answer{}
 }
 
-// ownHandshake returns the line in which the target of an incident's failed handshakes logs them itself, or nil.
+// ownHandshake returns the line in which the target of an incident's failed handshakes logs them itself, or nil. A mere
+// hang-up does not count, because a proxy that ends TLS also closes its own connection to the target.
 func (h *hypothesis) ownHandshake() *event.Match {
 	if lead := h.g.Lead().Of; len(h.replies) == 0 && lead.IsClusterRule() { // the rule has matched both ends
 		for _, m := range slices.Concat(lead.Lines, lead.Supporting) {
@@ -215,7 +216,7 @@ func (h *hypothesis) ownHandshake() *event.Match {
 	if len(h.replies) == 0 || !generic.Every(h.replies, func(r *reply) bool { return r.trace != logsNone }) {
 		return nil
 	}
-	if r := h.replies[0]; r.trace == logsThem && !h.n.isDefect(r.routes[0].reason) {
+	if r := h.replies[0]; r.trace == logsThem && !h.n.isDefect(r.routes[0].reason) && r.echo.reason != nil {
 		return r.echo.firstDuring(r.routes[0])
 	}
 	return nil

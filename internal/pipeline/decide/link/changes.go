@@ -258,6 +258,18 @@ func unlinkedSinceRestart(h *hypothesis) answer {
 	return yes.because(start, "%s had a link until it restarted, and none afterward", start.Node)
 }
 
+// failedLinkDials asks whether link dials from or to the place failed for longer than a restart explains. Their error
+// says more than the missing link.
+func failedLinkDials(h *hypothesis) answer {
+	for _, e := range h.edges {
+		isOwn := e.Layer == diagnosis.LinkLayer && (h.Place[e.Observer] || h.Place[e.Target])
+		if isOwn && e.IsAttempt && e.Line.LastAt.Sub(h.Trigger.At) > event.Nearby {
+			return yes.because(e.Line, "the link dials of %s failed", e.Observer.Name)
+		}
+	}
+	return answer{}
+}
+
 // beganToHost asks whether the node began to host a failing service just before the incident.
 func beganToHost(h *hypothesis) answer {
 	changes := h.n.Dials.Changes().Between(h.g.start.Add(-lag), h.g.start.Add(event.Simultaneous))
