@@ -33,14 +33,10 @@ func TestWhatHappened_OnePhase(t *testing.T) {
 	_, answer, _ := zlogtest.Run(t, "", dir)
 	_, account, _ := strings.Cut(answer, "What happened")
 	account, _, _ = strings.Cut(zlogtest.Unwrap(account), "Evidence")
-	for _, want := range []string{
-		"pinned the route", "detour through", "dropped the override",
-	} {
-		var found bool
-		if _, account, found = strings.Cut(account, want); !found || strings.Count(zlogtest.Unwrap(answer), want) != 1 {
-			t.Fatalf("want %q once, and in order, in:\n%s", want, answer)
-		}
-	}
+	zlogtest.CheckText(t, account, "host started.*detour through", "")
+	zlogtest.CheckText(t, zlogtest.Unwrap(answer), "", "pinned the route|dropped the override|detour through.*detour through")
+	_, verbose, _ := zlogtest.Run(t, "", dir, "--verbose")
+	zlogtest.CheckText(t, zlogtest.Unwrap(verbose), "pinned the route.*dropped the override", "")
 	_, shared, _ := zlogtest.Run(t, "", "report", "-o", "markdown", "--level", "strict", dir)
 	if !strings.Contains(shared, "succeeded at 10:20:20") || strings.Contains(shared, "host.log") || strings.Contains(shared, "203.0.113.77") {
 		t.Errorf("want a readable account without the address in:\n%s", shared)

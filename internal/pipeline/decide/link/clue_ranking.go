@@ -78,6 +78,7 @@ func (r clueRanker) best(found []finding.Clue) (clues []finding.Clue) {
 
 	for _, c := range found {
 		if r.addsTo(clues, c) {
+			c.IsOfFailingNode = slices.Contains(r.involved, c.Line.Node)
 			clues = append(clues, c)
 		}
 	}
