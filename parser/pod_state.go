@@ -15,6 +15,7 @@ import (
 
 // podDescription is the position of the parser in the output of kubectl describe pod.
 type podDescription struct {
+	inLimits   bool // the line is below "Limits:"
 	podStarted time.Time
 	container  string                   // the name above the last "Container ID:"
 	previous   string                   // the key of the previous line
@@ -93,6 +94,12 @@ func (d *podDescription) add(pod *diagnosis.PodLines, text string, line int) {
 		d.container = d.previous
 	case "Start Time":
 		d.podStarted, _ = time.Parse(time.RFC1123Z, value)
+	case "Limits", "Requests", "Environment":
+		d.inLimits = key == "Limits"
+	case "memory":
+		if last := len(pod.Containers) - 1; d.inLimits && last >= 0 {
+			pod.Containers[last].MemoryLimit = value
+		}
 	}
 	d.previous = key
 

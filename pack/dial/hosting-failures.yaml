@@ -408,7 +408,7 @@ diagnoses:
       - case: the router is running
         check: Find out why it cannot connect, and restore its access to the control port.
         command: '@log-last ziti-router 50'
-        expect: a control channel error. A timeout points to a firewall.
+        expect: the line with which the control channel closed, or the errors of its attempts to reconnect.
         run-on: '{dial.egress|the terminating router}'
         for: not stopped
       - confirm: Confirm that the router is back.

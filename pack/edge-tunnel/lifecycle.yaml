@@ -28,6 +28,38 @@ signatures:
       match: ['(7)[        0.011]    WARN ziti-edge-tunnel:instance.c:39 find_tunnel_identity() Identity ztx[/etc/ids/till.json] is not loaded yet or already removed.']
       no-match: ['(7)[        0.012]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:424 load_id_cb() identity[/etc/ids/till.json] loaded']
 
+  - id: identity-link-skipped
+    title: Tunneler skips an identity file that is a symbolic link
+    category: clients
+    severity: error
+    program: edge-tunnel
+    when: # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, at debug level. Type 3 is UV_DIRENT_LINK.
+      - {msg: {regex: '^skipping file in config dir as it''s not the proper type\. type: 3\. file: .*\.json$'}, hint: not the proper type}
+    finding: true
+    capture: {name: {field: msg, regex: 'file: (.*)'}}
+    harmless:
+      - {then: [identity-loaded], within: 1m}
+    retried: {once: true, success: [identity-loaded]}
+    meaning: The tunneler loads only regular files from its identity directory, so it runs without {name|that identity}.
+    resolved-meaning: The tunneler loads only regular files from its identity directory, so it skipped {name|that identity}.
+    steps:
+      - repair: >-
+          Replace the link {name|in the identity directory} with the file itself, or pass its path with `--identity`.
+          In a container, mount the file at that path; a Secret needs `subPath`.
+        run-on: the tunneler's host
+        warning: the file holds the identity's private key, so let only the tunneler's user read it.
+      - repair: Restart the tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: the tunneler's host
+        warning: restarting drops the connections of the tunneler's other identities.
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: the tunneler's host
+    samples:
+      match: ['(7)[        0.010]   DEBUG ziti-edge-tunnel:ziti-edge-tunnel.c:412 load_identities() skipping file in config dir as it''s not the proper type. type: 3. file: till.json']
+      no-match: ['(7)[        0.010]   DEBUG ziti-edge-tunnel:ziti-edge-tunnel.c:412 load_identities() skipping file in config dir as it''s not the proper type. type: 2. file: old.json']
+
   - id: identity-file-found
     title: Tunneler found an identity file
     category: clients

@@ -494,7 +494,10 @@ signatures:
         if: {not-text: [initializing the controller]}
       - cause: A partially initialized volume remains from an earlier attempt.
         check: run `docker volume ls`.
-        if: {not-text: [default admin already defined]}
+        if: {not-text: [default admin already defined, access control policies]}
+      - cause: The policies already exist. The script creates them at every start while `access-control.init` is missing.
+        check: the preceding errors say `must be unique`.
+        if: {not-text: [initializing the controller, edge-router, timed out waiting]}
       - id: already-set-up
         cause: >-
           The database already exists. The script repeats its setup at every start while `access-control.init` is
@@ -520,15 +523,22 @@ signatures:
         command: docker compose logs --tail 100
         run-on: the container host
       - repair: >-
-          Rerun Compose. To retry a router, first rename its `.yaml` file in the volume; to retry the policies, first
-          delete `access-control.init`.
+          Rerun Compose. If the errors say `must be unique`, first create the empty file `access-control.init` in the
+          volume. Otherwise, first delete that file.
         command: docker compose up -d
         run-on: the container host
+        if: {not-text: [initializing the controller, edge-router, timed out waiting]}
+      - repair: Rerun Compose. To retry a router, first rename its `.yaml` file in the volume.
+        command: docker compose up -d
+        run-on: the container host
+        if: {not-text: [access control policies]}
       - check: If setup fails again, check whether the network has any identity or service that you need.
+        if: {not-text: [access control policies]}
       - repair: If it has none, delete the network and start over.
         command: docker compose down -v && docker compose up -d
         run-on: the container host
         warning: '`-v` deletes the entire network, including its certificates, identities and services.'
+        if: {not-text: [access control policies]}
         risky: true
       - confirm: Confirm that the containers stay up.
         command: docker compose ps

@@ -118,10 +118,11 @@ signatures:
       restarts: {field: msg, regex: 'restarts=(\d+)'}
       looping: {field: msg, regex: 'looping=(yes)'}
       running: {field: msg, regex: 'running=(yes)'}
+      memory-limit: {field: msg, regex: 'memoryLimit=(\w+)'}
     meaning: >-
-      In {pod|the pod}, {pod-container|a container} exceeded its memory limit or the node's memory. All of its connections dropped.
+      In {pod|the pod}, {pod-container|a container} exceeded its {memory-limit|memory} limit or the node's memory. All of its connections dropped.
     resolved-meaning: >-
-      In {pod|the pod}, {pod-container|a container} exceeded its memory limit or the node's memory, and Kubernetes restarted it.
+      In {pod|the pod}, {pod-container|a container} exceeded its {memory-limit|memory} limit or the node's memory, and Kubernetes restarted it.
     causes:
       - cause: "`resources.limits.memory` is too low; the charts' 128Mi is only an example."
         check: run `kubectl -n <namespace> get pod <pod> -o yaml | grep -A6 resources`.
@@ -131,6 +132,7 @@ signatures:
       - check: Look up the pod's memory limit.
         command: kubectl -n {.namespace} describe pod {.pod} | grep -A4 -i limits
         expect: a `memory` limit, unless the node itself ran out of memory.
+        if: {unknown: memory-limit}
       - prevent: >-
           Raise `resources.limits.memory`, and upgrade the release. Without a limit, give the node more memory instead.
           If memory use keeps growing, also upgrade OpenZiti.

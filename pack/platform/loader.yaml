@@ -111,7 +111,7 @@ signatures:
         if: {text: [YAML parse error on]}
       - id: local-file
         cause: A file that the command names is not on the host where Helm runs.
-        if: {text: ['FAILED: open … no such file or directory']}
+        if: {text: ['FAILED: open … no such file or directory', '--set-file data: open … no such file or directory']}
     steps:
       - repair: Correct that path in the command. A relative path starts at your current directory.
         for: local-file

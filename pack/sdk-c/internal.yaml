@@ -109,7 +109,7 @@ signatures:
         - '(77)[        1.250]    WARN ziti-sdk:model_support.c:202 model_parse() json parse error: unexpected character'
 
   - id: client-sdk-call-invalid
-    title: Application made an invalid C SDK call
+    title: C SDK rejected a call
     category: clients
     severity: info
     program: sdk-c
@@ -127,9 +127,11 @@ signatures:
       - 'cannot bridge unconnected socket: %s/%s' # ziti-sdk-c/library/conn_bridge.c
       - unknown enroll_mode=%s # ziti-sdk-c/library/external_auth.c
       - unexpected NULL MFA code # ziti-sdk-c/library/auth_queries.c
-    meaning: The call had an unsupported argument, or the identity or connection was in the wrong state for it.
+    meaning: >-
+      The call had an unsupported argument, or the identity or connection was in the wrong state for it. The caller can
+      be the application or the SDK itself.
     steps:
-      - prevent: If the application's connections fail, report this message to its developers.
+      - prevent: If the application's connections fail, upgrade its SDK, or report this message to its developers.
     samples:
       match:
         - '(77)[        1.250]   ERROR ziti-sdk:conn_bridge.c:192 ziti_conn_bridge_fd() unsupported fd type'

@@ -30,7 +30,7 @@ recipes:
       - case: otherwise
         repair: Reconnect the cable, Wi-Fi or VPN, or restore the default route or the gateway's uplink.
         if: {known: no-route, unknown: diverted}
-      - check: Test the hosted server's name and port, and repeat that on another network, such as a phone's hotspot.
+      - check: Check the hosted server's name and port, and repeat that on another network, such as a phone's hotspot.
         command: |-
           @resolve {host};
           @test-port {host} {port|the port}

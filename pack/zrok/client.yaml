@@ -376,7 +376,7 @@ signatures:
       - 'unable to create access: %s (status 401)'
       - 'unable to create access: %s (status 404)'
     capture: [error]
-    meaning: The zrok controller is reachable, so the network is not at fault.
+    meaning: The zrok controller received the request, and responded with an error.
     causes:
       - id: instance-older
         cause: >-
@@ -512,6 +512,11 @@ signatures:
       - unable to create share (%serror finding namespace with token '%s'
       - unable to create share (%suser '%s' does not own name '%s' in namespace '%s'
       - unable to create share (%saccount '%s' is not granted access to namespace '%s'
+      - '[409] shareConflict "name ''%s'' not found in namespace ''%s'''
+      - '[409] shareConflict "error finding name ''%s'' in namespace ''%s'''
+      - '[409] shareConflict "error finding namespace with token ''%s'''
+      - '[409] shareConflict "user ''%s'' does not own name ''%s'' in namespace ''%s'''
+      - '[409] shareConflict "account ''%s'' is not granted access to namespace ''%s'''
     capture:
       name: {field: text, regex: "name '([^']+)'"}
       namespace: {field: text, regex: 'in namespace ''([^'']+)'''}
@@ -528,10 +533,13 @@ signatures:
         command: zrok2 create name -n {namespace|the namespace} {name|the name}
         run-on: the zrok host
         for: not no-namespace
-      - repair: Use a namespace from `zrok2 list namespaces`, or ask the instance's operator for a grant.
+      - repair: >-
+          Use a namespace from `zrok2 list namespaces`, as in `-n public:NAME`, or ask the instance's operator for a
+          grant.
         for: no-namespace
     samples:
       match:
+        - '[ERROR]: unable to create share (unable to create share: [POST /share][409] shareConflict "error finding namespace with token ''shop'': sql: no rows in result set")'
         - '{"level":"error","msg":"unable to create share (name ''shop'' not found in namespace ''public''); retrying will not change the answer"}'
 
   - id: zrok-name-limit-reached

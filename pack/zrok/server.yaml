@@ -29,6 +29,38 @@ signatures:
         run-on: the host of the zrok service
       - repair: If someone else runs the instance, wait a few minutes, and contact them if the error persists.
 
+  - id: zrok-record-exists
+    title: zrok controller cannot store a record, because one with that key already exists
+    category: zrok
+    severity: error
+    program: zrok
+    operation: handle a request
+    texts: # zrok/controller/store, with the words of PostgreSQL and SQLite
+      - 'insert statement: pq: duplicate key value violates unique constraint %s'
+      - 'insert statement: UNIQUE constraint failed: %s'
+    explains: [zrok-service-data-trouble]
+    meaning: The database responded, and rejected the new row, so the request failed.
+    causes:
+      - cause: The name or token is in use.
+        check: look for it in the output of `zrok2 overview`.
+      - cause: An earlier share with that name left its row behind (openziti/zrok#1268).
+        check: no share has the name.
+    steps:
+      - check: Look for the existing share or name (use `zrok` before 2.0).
+        command: zrok2 overview
+        run-on: the zrok host
+        expect: what the failed request named, if this account holds it.
+      - case: it is listed
+        repair: Use that one, or release it before you create it again.
+      - case: otherwise
+        repair: Choose another name. To free this one, ask the instance's operator to delete the leftover row.
+    references: ["https://github.com/openziti/zrok/issues/1268"]
+    samples:
+      match:
+        - '{"level":"error","msg":"error binding frontend mapping to frontend ''f1'': error executing frontend_mappings insert statement: pq: duplicate key value violates unique constraint \"frontend_mappings_key\""}'
+      no-match:
+        - '{"level":"error","msg":"error committing share record: dial tcp 192.0.2.4:5432: connect: connection refused"}'
+
   - id: zrok-service-data-trouble
     title: zrok controller hit a database error
     category: tunnel

@@ -49,7 +49,7 @@ reasons:
     summary: 404 Not Found
     texts: [{text: '[DELETE /unaccess][404] unaccessNotFound', at-end: true}]
     owner: operator
-    meaning: The zrok controller cannot find what the request names, or does not have this API.
+    meaning: What the request names does not exist, or the zrok controller does not have this API.
     steps:
       - check: List the account's environments and shares.
         command: zrok overview

@@ -17,6 +17,7 @@ type ContainerState struct {
 	Exit         ContainerExit
 	Earlier      ContainerExit // the exit before that, which only a terminated container has
 	Restarts     int
+	MemoryLimit  string // such as 320Mi
 }
 
 // A ContainerExit is the end of one run of a container.

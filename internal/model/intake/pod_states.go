@@ -253,6 +253,7 @@ func (o *podOutput) applyToContainer(
 		addCapture(m, capture.PodContainer, container.Name)
 	}
 	addCapture(m, capture.Code, strconv.Itoa(exit.Code))
+	addCapture(m, capture.MemoryLimit, container.MemoryLimit)
 	if container.Restarts > 0 {
 		addCapture(m, capture.Restarts, strconv.Itoa(container.Restarts))
 	}

@@ -23,7 +23,7 @@ var incidentPlaceholders = fill.Table[*finding.Linked]{
 			Value: func(c *finding.Linked) string { return listNames(incidentPeers(c).Names()) },
 			List:  func(c *finding.Linked) []string { return incidentPeers(c).Names() }},
 		{Name: "services", Says: "The services that fail",
-			Value: targetsOfKind(inventory.Service)},
+			Value: func(c *finding.Linked) string { return listNames(failingServices(c)) }},
 		{Name: "servers", Says: "The backend servers and identity providers that fail",
 			Value: targetsOfKind(inventory.Backend, inventory.IdentityProvider)},
 		{Name: "error", Says: "The underlying error",

@@ -101,10 +101,16 @@ func targetHosts(c *finding.Linked) (hosts []string) {
 	return hosts
 }
 
+// targetPorts returns the ports in the lines of the lead or else, for the same targets, in those of the next failure at
+// its layer that has any.
 func targetPorts(c *finding.Linked) (ports []string) {
-	for _, e := range c.Incident.Lead().Edges {
-		if e.Port != "" {
-			ports = append(ports, e.Port)
+	lead := c.Incident.Lead()
+	for i := 0; len(ports) == 0 && i < len(c.Incident.Members); i++ {
+		f := c.Incident.Members[i]
+		for _, e := range f.Edges {
+			if e.Port != "" && (f == lead || f.Layer == lead.Layer && lead.Targets[e.Target]) {
+				ports = append(ports, e.Port)
+			}
 		}
 	}
 	return ports

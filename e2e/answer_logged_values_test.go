@@ -1,0 +1,104 @@
+package e2e
+
+import (
+	"fmt"
+	"testing"
+
+	"zlog/e2e/zlogtest"
+)
+
+func TestAnswer_UsesWhatTheInputStates(t *testing.T) {
+	t.Parallel()
+	const (
+		oomKilled = "Name:             ziti-router-5b7d9c6f48-k2m8p\nNamespace:        ziti\n" +
+			"Containers:\n  ziti-router:\n    State:          Waiting\n" +
+			"    Last State:     Terminated\n      Reason:       OOMKilled\n      Exit Code:    137\n" +
+			"      Finished:     Tue, 06 Oct 2026 09:14:00 +0000\n    Restart Count:  2\n"
+		requests = "    Requests:\n      memory:  64Mi\n"
+		journal  = "Jul 19 05:41:10 pi "
+		skipped  = "(7)[        0.045]   DEBUG ziti-edge-tunnel:ziti-edge-tunnel.c:412 load_identities() " +
+			"skipping file in config dir as it's not the proper type. type: 3. file: till.json\n"
+	)
+	for name, c := range map[string]struct{ input, want, not string }{
+		"a memory limit": {oomKilled + "    Limits:\n      memory:  200Mi\n" + requests, "its 200Mi limit", "Look up"},
+		"only a request": {oomKilled + requests, "its memory limit.*Look up", "64Mi"},
+		"the address of a rejected client": {
+			zlogtest.GoLine("09:00:00", "error", "failed to find authenticator by fingerprint",
+				"changeContext", "map[src.remote:192.0.2.58:41000]"),
+			"certificate from 192.0.2.58 is", ""},
+		"the port in the next line": {
+			"(7)[       12.001]   ERROR ziti-sdk:ziti_ctrl.c:155 ctrl_resp_cb() ctrl[c.test] request failed: " +
+				"-103(software caused connection abort)\n" +
+				"(7)[       12.001]   ERROR ziti-sdk:ziti.c:1052 update_services() ztx[0] failed to get service updates " +
+				"err[CONTROLLER_UNAVAILABLE/software caused connection abort] from ctrl[https://c.test:8441]\n",
+			"-connect c.test:8441", "<port>"},
+		"a command's error before its unit exits": {
+			journal + "zrok2[9]: [ERROR]: agent aborted (listen unix /a/agent.socket: bind: address already in use)\n" +
+				journal + "systemd[1]: zrok2-agent.service: Main process exited, code=exited, status=1/FAILURE\n" +
+				journal + "systemd[1]: zrok2-agent.service: Failed with result 'exit-code'.\n",
+			"stale socket", ""},
+		"a file that Helm cannot read": {
+			"Error: UPGRADE FAILED: failed parsing --set-file data: open er.jwt: no such file or directory\n",
+			"Correct that path", "kubectl"},
+		"policies that the quickstart cannot create": {
+			"ERROR: failed to create access control policies after retries\n", "access-control.init", "down -v"},
+		"an identity that is a link": {skipped, "symbolic link.*till.json", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			_, out, _ := zlogtest.Run(t, c.input)
+			zlogtest.CheckText(t, zlogtest.Unwrap(out), c.want, c.not)
+		})
+	}
+}
+
+func TestStatements_ServiceBusReconnects(t *testing.T) {
+	t.Parallel()
+	every := func(interval int) draftLogs {
+		log := draftLog{}.controllerStarts(sixAM, "hub")
+		return draftLogs{"hub": log.every(sixAM+60, eightAM, interval, "info", "Need to attempt reconnect to service bus")}
+	}
+	checkRefutations(t, []refutation{
+		{"after every send", every(50), "cannot send events to Service Bus", ""},
+		{"after each idle timeout", every(660), "No problems found", "Service Bus"},
+	})
+}
+
+func TestStatements_ScanIsNoRejection(t *testing.T) {
+	t.Parallel()
+	fails := func(log draftLog, from, to, interval int, host, err string) draftLog {
+		return log.every(from, to, interval, "error", "handshake failed", "error", err, "remote", host+":40112")
+	}
+	const rejection, probe = "remote error: tls: bad certificate", "tls: unsupported SSLv2 handshake received"
+	router := draftLog{}.routerStarts(sixAM, "er1").idle(sixAM, nineAM)
+	probed := fails(router, sevenAM+120, sevenAM+360, 8, "198.51.100.9", probe)
+	scanned := fails(probed, sevenAM+121, sevenAM+360, 8, "198.51.100.9", rejection)
+	clients := func(log draftLog, n int) draftLogs {
+		for i := range n {
+			log = fails(log, sevenAM+15*i, sevenAM+15*i+1, 1, fmt.Sprint("192.0.2.", i+1), rejection)
+		}
+		return draftLogs{"er1": log}
+	}
+
+	checkRefutations(t, []refutation{
+		{"two strays before a scan", clients(scanned, 2), "No problems found", "rejecting"},
+		{"many clients during a scan", clients(scanned, 30), "reject", "No problems found"},
+		{"many clients beside probes", clients(probed, 30), "reject", "No problems found"},
+	})
+}
+
+func TestStatements_RouterDropsController(t *testing.T) {
+	t.Parallel()
+	router := draftLog{}.routerStarts(sevenAM-12, "er1").idle(sevenAM, eightAM).
+		at(sevenAM, "info", "controller is no longer known, not reconnecting", "ctrlId", "hub")
+	hub := draftLog{}.controllerStarts(sevenAM-12, "hub").idle(sevenAM, eightAM).
+		at(sevenAM, "warning", "disconnected", "routerId", "er1",
+			"func", "github.com/openziti/ziti/controller/handler_ctrl.(*closeHandler).HandleClose")
+	refusing := hub.every(sevenAM+40, eightAM, 120, "error", "responded with error", "operation", "create.circuit",
+		"error", "service s1 has no online terminators for instanceId ")
+
+	checkRefutations(t, []refutation{
+		{"its services fail", draftLogs{"hub": refusing, "er1": router}, "stopped dialing controller hub", "firewall"},
+		{"nothing fails", draftLogs{"hub": hub, "er1": router}, "", "stopped dialing"},
+	})
+}
