@@ -55,7 +55,7 @@ func writeStateNotes(w io.Writer, s *diagnosis.NodeState, at time.Time, o TextOp
 	width := o.Width
 	var details strings.Builder
 	for _, in := range s.Incidents {
-		text := fmt.Sprintf(involvementFormats[in.Part], in.Finding)
+		text := fmt.Sprintf(involvementFormats[in.Part], in.Label)
 		clock := summary.Clock{Days: !o.Zone.SameDay(in.From.Time, at), Zone: o.Zone}
 		writeHanging(&details, "  ✘ ", textutil.Escape(text+", which began at "+clock.At(in.From)), width)
 	}

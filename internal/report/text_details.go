@@ -103,7 +103,7 @@ func (t *textReport) collectConsequences(
 // minorFinding writes a consequence or an informational event with its evidence.
 func (t *textReport) minorFinding(d *diagnosis.Diagnosis) {
 	mark, st := severitySymbol(d.Severity)
-	t.wrapped(span{"  " + mark + " ", st}, fmt.Sprintf("%s (%s)", d.Title, d.ID), plain)
+	t.wrapped(span{"  " + mark + " ", st}, fmt.Sprintf("%s (%s)", d.Title, d.Label()), plain)
 	t.wrapped(indentBy(4), summary.ForFinding(t.r, d).Explanation, plain)
 	t.allEvidence(summary.FoldRetries(t.r, d))
 }
@@ -136,7 +136,7 @@ func (t *textReport) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
 		t.heading("Routine events and brief failures", "")
 	}
 	for _, d := range recovered {
-		cite := d.ID
+		cite := d.Label()
 		if len(d.Evidence) > 0 {
 			cite += ", " + t.cite.Location(d.Evidence[0].Source, d.Evidence[0].Line)
 		}

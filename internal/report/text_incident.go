@@ -108,7 +108,7 @@ func (t *textReport) findingTitles(heading string, all []*diagnosis.Diagnosis) {
 	}
 	for _, d := range all {
 		mark, st := severitySymbol(d.Severity)
-		t.wrapped(span{"  " + mark + " ", st}, d.Title+" ("+d.ID+")", plain)
+		t.wrapped(span{"  " + mark + " ", st}, d.Title+" ("+d.Label()+")", plain)
 	}
 }
 

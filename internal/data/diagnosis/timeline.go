@@ -71,6 +71,7 @@ type IncidentSpan struct {
 	From    Time        `json:"from"`
 	To      Time        `json:"to"` // the recovery; the end of the logs if it is ongoing; otherwise its last line
 	Finding FindingID   `json:"finding"`
+	Label   string      `json:"-" clone:"keep" text:"fixed"` // the ID that the answer shows; see Diagnosis.Label
 	Status  Status      `json:"status,omitempty"`
 	Part    Involvement `json:"part"`
 }

@@ -18,6 +18,7 @@ import (
 type Incident struct {
 	diagnosis.Occurrence
 	Finding diagnosis.FindingID
+	Label   string                           // the ID that the answer shows
 	Parts   map[string]diagnosis.Involvement // by node name
 	// Services are those that it left without terminators, whatever their hosts logged.
 	Services []string
@@ -30,7 +31,9 @@ func (v *Views) incidentSpans(node string) []diagnosis.IncidentSpan {
 	var out []diagnosis.IncidentSpan
 	for i := range v.incidents {
 		if in := &v.incidents[i]; in.Listed && in.Parts[node] != "" {
-			span := diagnosis.IncidentSpan{From: in.From, Finding: in.Finding, Status: in.Status, Part: in.Parts[node]}
+			span := diagnosis.IncidentSpan{
+				From: in.From, Finding: in.Finding, Label: in.Label, Status: in.Status, Part: in.Parts[node],
+			}
 			span.To.Time = in.End()
 			if in.Status == diagnosis.Ongoing {
 				span.To.Time = event.Later(span.To.Time, v.End())

@@ -50,7 +50,7 @@ func (o *Outcome) incidents(found []diagnosis.Diagnosis) []views.Incident {
 		for _, oc := range occurrencesOf(d) {
 			out = append(out, views.Incident{
 				Occurrence: oc, Finding: diagnosis.FindingID(d.ID), Parts: o.involvedNodes(d, &oc, undated, entities),
-				Services: unhostedServices(d, &oc), Listed: listed,
+				Services: unhostedServices(d, &oc), Listed: listed, Label: d.Label(),
 			})
 		}
 	}

@@ -57,6 +57,10 @@ func (s *signSearch) relateIncident(o *group) logic.Truth {
 // that is down, or rejected requests at some layer. An error of the network or the host has a different cause.
 func (s *signSearch) isProducedBy(sig *rules.Signature, m *event.Match) bool {
 	g := s.g
+	if g.Fault != nil && slices.Contains(sig.Explains, s.Rules.FaultText(g.Fault.ID).Label()) {
+		return true // a site's own line may come from any host
+	}
+
 	lead := g.Lead()
 	isSelfEvident := lead.Of.IsConclusiveBug() || lead.Of.Signature == sig || lead.Of.Disruption() != nil
 	isOwnEvidence := lead.Of.Kind == finding.Rule && slices.Contains(lead.Of.Rule.Evidence, sig.ID)
