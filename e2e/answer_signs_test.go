@@ -44,7 +44,7 @@ func TestSigns(t *testing.T) {
 			"has no terminators", "removal"},
 
 		"a tunneler that may be the host stops": {failingWiki + stoppedHost,
-			`a tunneler was stopped \(gw\).*1\. On gw, start the tunneler`, "probably"},
+			`a tunneler was stopped \(gw\).*1\. Check.*On gw, start the tunneler`, "probably"},
 		"it starts again in time": {failingWiki + stoppedHost + ", 08:59:40 tunneler-starts gw er1",
 			"has no terminators", "was stopped"},
 		"it hosts another service": {
@@ -91,7 +91,7 @@ func TestSigns(t *testing.T) {
 			"ctrl2: 07:00 peer-connected ctrl1, 09:00 peer-leaves ctrl1, 09:00:03 abstains, 09:01 leaderless",
 			"ctrl2 lost the connection to ctrl1.*it has no vote", "only voter"},
 		"their leader's name goes with it": {
-			leaderless + "; " + lookups("09:00..09:20", "no_such_host"), "^✘ [^·]*no leader.*lookup ctrl1", "cannot resolve"},
+			leaderless + "; " + lookups("09:00..09:20", "no_such_host"), "^✘ [^·]*no leader", "cannot resolve|Other findings"},
 		"the name had gone long before": {leaderless + "; " + lookups("08:52..09:20", "no_such_host"), "cannot resolve", "^$"},
 		"its lookups time out":          {leaderless + "; " + lookups("09:00..09:20", "i/o_timeout"), "^✘ [^·]*cannot resolve", "^$"},
 		"its lookups fail under a new leader": {
@@ -191,7 +191,7 @@ network:
       title: Patching
       symptoms: [dial-nobody-hosts]
       signs: [{see: [site-patch], from: -5m, to: 0s, says: '{when}, the patch hook failed.'}]
-      steps: [{repair: Finish the patching.}]`: `At 08:59:48, 12s before the first logged failure, the patch hook failed.*1\. Finish`,
+      steps: [{repair: Finish the patching.}]`: `At 08:59:48, 12s before the first logged failure, the patch hook failed.*1\. Check.*Finish the patching`,
 		signature + `severity: error, explains: [dial-service-no-terminators]}`: "^✘ Patching failed",
 	} {
 		logs := writeEntries(t, failingWiki)
@@ -200,6 +200,42 @@ network:
 		_, out, errOut := zlogtest.Run(t, "", logs, "--rules", writeBeside(t, t.TempDir(), "site.yaml", rule))
 		zlogtest.CheckText(t, zlogtest.Unwrap(out+errOut), want, "")
 	}
+}
+
+func TestSigns_UsersRuleExplainsShownID(t *testing.T) {
+	t.Parallel()
+	logs := writeEntries(t, "er1: 07:00 router-starts er1, 07:00:01 router-reaches ctrl1, 09:00 control-lost ctrl1, "+
+		"09:00:01..09:20/30s control-error ctrl1 "+refusedError+"; er2: 07:00 router-starts er2, 07:00..09:20 router-runs")
+	writeBeside(t, logs, "patch.log", `{"level":"error","msg":"patch hook failed","time":"2026-11-22T08:59:48.000Z"}`+"\n")
+	run := func(args ...string) string {
+		_, out, errOut := zlogtest.Run(t, "", append(args, logs)...)
+		return zlogtest.Unwrap(out + errOut)
+	}
+	explaining := func(id string) string {
+		rule := "signatures: [{id: site-patch, title: Patching failed, meaning: M., severity: info, " +
+			"when: [{msg: patch hook failed}], explains: [" + id + "]}]"
+		return run("--rules", writeBeside(t, t.TempDir(), "site.yaml", rule))
+	}
+
+	zlogtest.CheckText(t, run(), "· connections-refused", "Patching")
+	zlogtest.CheckText(t, run("state"), "incident connections-refused", "")
+	zlogtest.CheckText(t, explaining("connections-refused"), "^✘ Patching failed", "")
+	zlogtest.CheckText(t, explaining("node-down"), "^✘ Connections", "Patching failed;")
+	zlogtest.CheckText(t, explaining("refusing"), "unknown signature", "")
+}
+
+func TestSigns_PlanEndsAfterLikelyRepair(t *testing.T) {
+	t.Parallel()
+	const stops = "; gw: 07:00 tunneler-starts gw er1, 08:59:30 tunneler-stops"
+	answer := func(entries string, args ...string) string {
+		_, out, _ := zlogtest.Run(t, "", append(args, writeEntries(t, entries))...)
+		return zlogtest.Unwrap(out)
+	}
+
+	tied := failingWiki + ", 08:59:30 terminator-removed wiki" + stops
+	zlogtest.CheckText(t, answer(tied), `1\. On gw, start.*2\. Confirm.*3\. If that has not helped`, "policy-advisor")
+	zlogtest.CheckText(t, answer(tied, "--verbose"), `2\. Confirm.*stop here.*3\. Check who may host.*Confirm`, "")
+	zlogtest.CheckText(t, answer(failingWiki+stops), `1\. Check who may host.*On gw, start`, "has not helped")
 }
 
 func TestTimeline_AroundListsNewMessages(t *testing.T) {

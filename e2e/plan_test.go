@@ -35,7 +35,11 @@ func TestPlan_FitsTheStatusOfEveryFixture(t *testing.T) {
 		if len(findings) == 0 || findings[0].Role != diagnosis.RootCause {
 			continue
 		}
-		d, plan := findings[0], purposes(findings[0].Remediation)
+		d := findings[0]
+		// The confirmation of a likely repair is a copy of the final one.
+		plan := purposes(slices.DeleteFunc(slices.Clone(d.Remediation), func(st diagnosis.Step) bool {
+			return st.Purpose == diagnosis.ToConfirm && strings.HasPrefix(st.Next, "If so, stop here")
+		}))
 		counted[d.Past()]++
 		changes := slices.Contains(plan, diagnosis.ToRestore) || slices.Contains(plan, diagnosis.ToRepair)
 		switch {

@@ -169,6 +169,10 @@ func (n *numbering) sayWhereToContinue(i int) {
 		return
 	}
 
+	if st.EndsLikelyRepair {
+		st.Next = "If so, stop here, because the other steps are for other causes."
+	}
+
 	hasParts := n.at[i].Parts > 0
 	if st.Replaces == "" || st.Replaces == RestOfProcedure && !hasParts {
 		return

@@ -81,6 +81,7 @@ func edits() []edit {
 		{(*draft).putConfirmationFirst, asFinding},
 		{(*draft).deferDestructiveSteps, analyzed},
 		{(*draft).useUnitStates, asFinding},
+		{(*draft).confirmLikelyRepair, analyzed},
 		{(*draft).settleChoices, adapted},
 		{(*draft).warnInShortRecipes, plans}, // a long recipe has the warning in its heading
 		{(*draft).warnInAllRecipes, pages},   // a page gives no recipe a heading
