@@ -169,3 +169,12 @@ func writeExampleEvidence(t *testing.T, dir string) {
 		putFile(t, filepath.Join(dir, name), text)
 	}
 }
+
+func TestHelp_ShortFormOmitsRareCommands(t *testing.T) {
+	t.Parallel()
+	for flag, isListed := range map[string]bool{"-h": false, "--help": true} {
+		if _, out, _ := zlogtest.Run(t, "", "rules", flag); strings.Contains(out, "  drift ") != isListed {
+			t.Errorf("zlog rules %s:\n%s", flag, out)
+		}
+	}
+}
