@@ -30,11 +30,11 @@ func TestHosting_ServiceFailsUntilATerminatorStays(t *testing.T) {
 		"the controller's log begins later": {
 			"anna: 07:00 tunneler-starts anna er1, 09:00..09:30/20s no-terminator wiki, 12:00 tunneler-runs; " +
 				"ctrl1: 11:00..12:00/10m controller-runs",
-			"^✘.*stopped at 09:30:00, but no later success", false,
+			"^●.*no proof", false,
 		},
-		"only a client's log": {
-			"anna: 07:00 tunneler-starts anna er1, 09:00..09:30/20s no-terminator wiki, 12:00 tunneler-runs",
-			"^✘.*stopped at 09:30:00, but no later success", false,
+		"a client whose dials had worked": {
+			"anna: 08:00..08:30 tunnel-works wiki, 09:00..09:30/20s tunnel-fails wiki, 12:00 tunnel-works crm",
+			"^✘.*stopped at 09:30:00, but no later success.*1. Retry what failed", false,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

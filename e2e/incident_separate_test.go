@@ -48,8 +48,8 @@ func TestIncidents_OneMessageWithFaultsInTwoPlaces(t *testing.T) {
 func TestIncidents_OccurrencesInDifferentPlaces(t *testing.T) {
 	t.Parallel()
 	for second, want := range map[string]string{
-		"wiki": "seen in 2 periods, last",
-		"crm":  "Also at 2 Mar 08:10:00: Tunneler alice cannot connect to the backend server of wiki",
+		"wiki": "2 times, last",
+		"crm":  "Also at 2 Mar 08:10:00: Tunneler alice could not connect to the backend server of wiki for about 15m",
 	} {
 		phases := []phase{backendFails(10, 25, "wiki", "connection refused"), backendFails(100, 110, second, "connection refused")}
 		_, out, _ := zlogtest.Run(t, "", writeTunnelers(t, map[string][]phase{"alice": phases, "bob": nil}))
@@ -116,9 +116,9 @@ func TestIncidents_ConcurrentBackends(t *testing.T) {
 		{"one ends during the other", map[string][]phase{
 			"alice": {backendFails(60, 240, "crm", refused), backendFails(90, 120, "wiki", refused)},
 		}, "[crm] 09:00 ongoing; [wiki] 09:30 unknown"},
-		{"both have stopped", map[string][]phase{
+		{"both have ended", map[string][]phase{
 			"alice": {backendFails(60, 120, "crm", refused)}, "bob": {backendFails(90, 150, "wiki", refused)},
-		}, "[crm] 09:00 unknown; [wiki] 09:30 unknown"},
+		}, "[crm] 09:00 over; [wiki] 09:30 over"},
 		{"timeouts on two hosts", map[string][]phase{
 			"alice": {backendFails(60, 240, "crm", silent)}, "bob": {backendFails(90, 240, "wiki", silent)},
 		}, "[crm] 09:00 ongoing; [wiki] 09:30 ongoing"},

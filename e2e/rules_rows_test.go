@@ -85,8 +85,6 @@ func listFindings(r *diagnosis.Result) (all []string) {
 		text := fmt.Sprintf("%s %s %s-", d.ID, d.Status, clock(d.From))
 		if !d.Until.IsZero() {
 			text += clock(d.Until)
-		} else if slices.ContainsFunc(d.DecidedBy, func(r table.Rule) bool { return r.Name == "recovery-unproven" }) {
-			text += "(" + clock(d.Last) + ")"
 		}
 		if d.Role == diagnosis.Consequence {
 			text = "> " + text

@@ -118,11 +118,11 @@ diagnoses:
       - case: the hosting tunneler has stopped
         repair: Start the tunneler.
         command: '@start ziti-edge-tunnel'
-        run-on: its host
+        run-on: the hosting tunneler
       - case: otherwise
         check: Analyze the log of the tunneler, router or application that should host the service.
         command: '@log ziti-edge-tunnel | zlog'
-        run-on: the service's host
+        run-on: the host of the hosting tunneler or router
       - confirm: Confirm that the service has a terminator.
         command: ziti edge list service terminators {f.service}
         expect: at least one row.

@@ -94,7 +94,7 @@ came-and-went:
   logs:
     er1: [07:00 router-starts er1, 09:00..80:00/2m control-fails ctrl1 connect:_connection_refused]
     er2: [07:00 router-starts er2, 58:00..58:30 router-dial-fails invalid_session, 80:00 router-runs]
-  with: [router-cannot-reach-controller ongoing 09:00-, dial-session-unknown-to-controller unknown 10:00-(10:30)]
+  with: [router-cannot-reach-controller ongoing 09:00-, dial-session-unknown-to-controller over 10:00-10:30]
   without: [router-cannot-reach-controller ongoing 09:00-, '> dial-session-unknown-to-controller over 10:00-10:30']
 
 # A tunneler's router and its backend refuse connections at the same time.

@@ -165,7 +165,7 @@ still-unhosted:
   logs:
     ctrl1: [07:00 controller-starts ctrl1, 09:00..09:10/20s circuit-fails wiki, 09:30 controller-runs]
   with: [dial-nobody-hosts ongoing 09:00- (asks for a log)]
-  without: [dial-nobody-hosts unknown 09:00-(09:10) (asks for a log)]
+  without: [dial-nobody-hosts over 09:00-09:10 (asks for a log)]
 
 # Two tunnelers retry a controller every 15 seconds until 09:30. Their slower retries of a router are not yet overdue.
 attempts-stopped:

@@ -313,8 +313,6 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 		return "ongoing since at least " + from
 	case d.Status == diagnosis.Ongoing:
 		return "ongoing since " + from
-	case len(d.Occurrences) > 1 && d.SharedTitle == "" && !d.PlacesDiffer:
-		return fmt.Sprintf("seen in %d periods, last %s", len(d.Occurrences), period)
 	}
 	return "seen " + period
 }

@@ -118,8 +118,20 @@ func (q question) hasShutDown(name string) bool {
 // isHostRunning reports whether the failures occurred while each host was running.
 func (q question) isHostRunning() bool {
 	return !q.Last.IsZero() && q.holdsForEachHost(func(name string) bool {
-		return q.isListedAsRunning(name) || q.keptLogging(name) || q.ranUntilAllStopped(name)
+		return q.isListedAsRunning(name) || q.keptLogging(name) || q.ranUntilAllStopped(name) || q.isLooping(name)
 	})
+}
+
+// isLooping reports whether a supervisor is still starting a host again and again, so that nobody needs to.
+func (q question) isLooping(name string) bool {
+	n := q.Scope.History.Node(name)
+	if n == nil || n.LastLifetime() == nil {
+		return false
+	}
+	l := n.LastLifetime()
+	staysDown := l.IsGivenUp() || l.FinalStop() != nil || l.Shutdown() != nil ||
+		l.CrashLine() != nil && n.WatchedUntil.Sub(l.CrashLine().LastAt) > event.Nearby
+	return (l.Loop() != nil || l.OpenLoop() != nil) && !staysDown
 }
 
 // keptLogging reports whether a host logged no exit, and logged until the last failure or long into a single outage.

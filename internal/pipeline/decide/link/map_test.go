@@ -114,7 +114,7 @@ func TestMap_Dialers(t *testing.T) {
 		{"not another layer", outage + "z bind 15 t1>s1 conditional", ""},
 		{"not information", outage + "z dial 15 t1>s1 conditional info", ""},
 		{"the client of a path", "a dial 10 r1> rule path=t1,r1!", "t1"},
-		{"not the path of a later run", "a dial 10 r1> rule unclear; a dial 200 r1> resolved=201 path=t1,r1!", ""},
+		{"not the path of a later run", "a dial 10 r1> rule unclear; a dial 200 r1> resolved path=t1,r1!", ""},
 	})
 }
 
