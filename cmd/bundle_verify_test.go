@@ -141,9 +141,7 @@ func TestBundleVerify_DetectsTampering(t *testing.T) {
 	for _, c := range tests {
 		t.Run(c.name, func(t *testing.T) {
 			files := map[string]string{}
-			for k, v := range whole {
-				files[k] = v
-			}
+			maps.Copy(files, whole)
 			c.change(t, files)
 
 			out, errOut, code := zlog(t, "", "bundle", "verify", packBundle(t, files))

@@ -96,11 +96,12 @@ func versionCommand(e *env) *cobra.Command {
 			Covers []rules.Coverage `json:"covers"`
 		}{thisBuild(), set.Coverage()}
 		return e.writeJSONOrTextPerFlags(formats, info, func() error {
-			text := thisBuild().String() + "\nThe rules cover releases up to:\n"
+			var text strings.Builder
+			text.WriteString(thisBuild().String() + "\nThe rules cover releases up to:\n")
 			for _, c := range info.Covers {
-				text += fmt.Sprintf("  %s %s\n", c.Product, strings.Join(c.Latest, ", "))
+				fmt.Fprintf(&text, "  %s %s\n", c.Product, strings.Join(c.Latest, ", "))
 			}
-			_, err := fmt.Fprint(e.out, text)
+			_, err := fmt.Fprint(e.out, text.String())
 			return err
 		})
 	}

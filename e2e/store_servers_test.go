@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"net"
 	"net/http"
 	"os"
@@ -109,9 +110,7 @@ func ingestVictoriaLogs(t *testing.T, base string, lines []shippedLine, labels m
 	if parsed {
 		var values [][2]string
 		stream := map[string]string{"node": lines[0].node}
-		for k, v := range labels {
-			stream[k] = v
-		}
+		maps.Copy(stream, labels)
 		for _, l := range lines {
 			values = append(values, [2]string{strconv.FormatInt(l.ns, 10), l.text})
 		}
@@ -125,9 +124,7 @@ func ingestVictoriaLogs(t *testing.T, base string, lines []shippedLine, labels m
 	}
 	for _, l := range lines {
 		row := map[string]string{"node": l.node, "_time": strconv.FormatInt(l.ns, 10), "_msg": l.text}
-		for k, v := range labels {
-			row[k] = v
-		}
+		maps.Copy(row, labels)
 		_, _ = io.Copy(&b, encodeJSON(t, row))
 	}
 	httpPost(t, base+"/insert/jsonline?_stream_fields="+names, "application/stream+json", &b)

@@ -86,8 +86,8 @@ func (a *recordAssembler) startOutput(chain []invocation) {
 	}
 
 	out := &commandOutput{
-		UnreadOutput: diagnosis.UnreadOutput{Command: nameOfCommandLine(s.text, chain), Line: s.line},
-		records:      a.countLogRecords(), isTyped: true, isGreeting: logsIn().MatchString(s.text),
+		Command: nameOfCommandLine(s.text, chain), Line: s.line,
+		records: a.countLogRecords(), isTyped: true, isGreeting: logsIn().MatchString(s.text),
 	}
 	for _, c := range chain {
 		out.kinds = append(out.kinds, c.kind)

@@ -272,16 +272,17 @@ func (l *jsonListReader) holdLokiEntry(v gjson.Result, context string) {
 	if _, isKnown := l.lokiStreams[context]; !isKnown {
 		around := gjson.Parse("[" + context + "]")
 		d := l.probe.inspect(around)
-		key := d.name + " " + d.container
+		var key strings.Builder
+		key.WriteString(d.name + " " + d.container)
 		for _, label := range lokiLogLabels {
 			if d.name == "" {
-				key += " " + around.Get("#.stream."+label).Raw
+				key.WriteString(" " + around.Get("#.stream."+label).Raw)
 			}
 		}
-		if _, isKnown := l.lokiLogs[key]; !isKnown {
-			l.lokiLogs[key] = len(l.lokiLogs)
+		if _, isKnown := l.lokiLogs[key.String()]; !isKnown {
+			l.lokiLogs[key.String()] = len(l.lokiLogs)
 		}
-		l.lokiStreams[context] = l.lokiLogs[key]
+		l.lokiStreams[context] = l.lokiLogs[key.String()]
 	}
 
 	at := v.Get("0")

@@ -57,8 +57,8 @@ func detectLineDecoder(head []byte) func(line []byte) []byte {
 // recognized as a record.
 func hasSubstitutedQuotes(head []byte, signs ...string) bool {
 	for _, sign := range signs {
-		if i := bytes.Index(head, []byte(sign)); i >= 0 {
-			line, _, _ := bytes.Cut(head[bytes.LastIndexByte(head[:i], '\n')+1:], []byte("\n"))
+		if before, _, ok := bytes.Cut(head, []byte(sign)); ok {
+			line, _, _ := bytes.Cut(head[bytes.LastIndexByte(before, '\n')+1:], []byte("\n"))
 			return !hasRecord(line)
 		}
 	}

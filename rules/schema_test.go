@@ -131,8 +131,7 @@ func (b *schemaBuilder) of(t reflect.Type) any {
 
 func (b *schemaBuilder) structure(t reflect.Type) any {
 	props := object{}
-	for i := range t.NumField() {
-		f := t.Field(i)
+	for f := range t.Fields() {
 		keys := fieldKeys(f)
 		if len(keys) == 0 {
 			continue

@@ -3,6 +3,7 @@ package tui
 import (
 	"cmp"
 	"io"
+	"strings"
 
 	tea "github.com/charmbracelet/bubbletea"
 )
@@ -58,15 +59,16 @@ func (d *ticketDialog) draw(m *Model) []string {
 		row := fitWidth(f.label, labelWidth) + m.styles.dim.Render(f.purpose)
 		lines = append(lines, m.renderRow(row, i == d.format, m.w))
 	}
-	levels := fitWidth(" Redaction", labelWidth)
+	var levels strings.Builder
+	levels.WriteString(fitWidth(" Redaction", labelWidth))
 	for i, level := range redactionLevels {
 		if i == d.level {
-			levels += m.styles.bold.Render("[" + level.name + "]")
+			levels.WriteString(m.styles.bold.Render("[" + level.name + "]"))
 		} else if m.w >= 40 {
-			levels += m.styles.dim.Render(" " + level.name + " ")
+			levels.WriteString(m.styles.dim.Render(" " + level.name + " "))
 		}
 	}
-	lines = append(lines, levels)
+	lines = append(lines, levels.String())
 	if m.h > minHeight {
 		lines = append(lines, fitWidth("", 1+labelWidth)+m.styles.dim.Render(redactionLevels[d.level].effect))
 	}

@@ -368,13 +368,15 @@ func stripCollectorPrefix(line string) string { return line[max(0, strings.Index
 
 // briefMessage returns the readable part of a record, followed by its next few lines if it has several.
 func briefMessage(text string) string {
-	out := summary.ElideMiddleBytes(textutil.Escape(summary.ParseMessage(text).Format(briefLineWidth)), briefLineWidth)
+	var out strings.Builder
+	message := textutil.Escape(summary.ParseMessage(text).Format(briefLineWidth))
+	out.WriteString(summary.ElideMiddleBytes(message, briefLineWidth))
 	lines := strings.Split(text, "\n")
 	for _, l := range lines[1:min(len(lines), briefStackLines)] {
 		l = strings.TrimSpace(l)
 		if l != "" {
-			out += "\n    " + summary.ElideMiddleBytes(textutil.Escape(l), briefContextWidth)
+			out.WriteString("\n    " + summary.ElideMiddleBytes(textutil.Escape(l), briefContextWidth))
 		}
 	}
-	return out
+	return out.String()
 }

@@ -49,8 +49,8 @@ func sanitizeValue(v reflect.Value) {
 		if v.Type() == reflect.TypeFor[diagnosis.Time]() {
 			return
 		}
-		for i := range v.NumField() {
-			sanitizeValue(v.Field(i))
+		for _, field := range v.Fields() {
+			sanitizeValue(field)
 		}
 	case reflect.Slice:
 		for i := range v.Len() {

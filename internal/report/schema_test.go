@@ -61,8 +61,7 @@ func schemaOf(t reflect.Type, defs map[string]any) map[string]any {
 	if _, ok := defs[name]; !ok {
 		defs[name] = nil // stops recursion
 		props, required := map[string]any{}, []string{}
-		for i := range t.NumField() {
-			f := t.Field(i)
+		for f := range t.Fields() {
 			key, opt, _ := strings.Cut(f.Tag.Get("json"), ",")
 			if key == "-" {
 				continue

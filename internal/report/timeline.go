@@ -156,11 +156,12 @@ func namesNode(text, node string) bool {
 }
 
 func (t *timelineWriter) writeColumns(moments []diagnosis.Moment) {
-	head := textutil.Pad("TIME", stampWidth)
+	var head strings.Builder
+	head.WriteString(textutil.Pad("TIME", stampWidth))
 	for _, n := range textutil.ShortenDistinct(t.nodes, t.columnWidth) {
-		head += "  " + textutil.Pad(n, t.columnWidth)
+		head.WriteString("  " + textutil.Pad(n, t.columnWidth))
 	}
-	fmt.Fprintln(t.w, strings.TrimRight(head, " "))
+	fmt.Fprintln(t.w, strings.TrimRight(head.String(), " "))
 
 	for i := range moments {
 		m := &moments[i]

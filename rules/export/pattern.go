@@ -56,15 +56,15 @@ func (d regexpDialect) translate(re string) (string, error) {
 			list = list[:n-1]
 		}
 
-		text := ""
+		var text strings.Builder
 		for _, sub := range list {
 			s, err := d.formatOperand(sub)
 			if err != nil {
 				return "", err
 			}
-			text += s
+			text.WriteString(s)
 		}
-		out = append(out, before+text+after)
+		out = append(out, before+text.String()+after)
 	}
 	return strings.Join(out, "|"), nil
 }
@@ -83,15 +83,15 @@ func (d regexpDialect) format(re *syntax.Regexp) (string, error) {
 	case syntax.OpEmptyMatch:
 		return "", nil
 	case syntax.OpLiteral:
-		s := ""
+		var s strings.Builder
 		for _, r := range re.Rune {
 			if re.Flags&syntax.FoldCase != 0 && strings.ToUpper(string(r)) != strings.ToLower(string(r)) {
-				s += "[" + strings.ToLower(string(r)) + strings.ToUpper(string(r)) + "]"
+				s.WriteString("[" + strings.ToLower(string(r)) + strings.ToUpper(string(r)) + "]")
 			} else {
-				s += d.quote(string(r))
+				s.WriteString(d.quote(string(r)))
 			}
 		}
-		return s, nil
+		return s.String(), nil
 	case syntax.OpCharClass:
 		if d.inJSON {
 			return d.formatJSONClass(re.Rune), nil

@@ -118,11 +118,12 @@ func (l *Logs) Times(ids, same []string) map[string][]time.Time {
 
 // SubjectKey returns a key made of the node of m and the values of the captures named in same.
 func SubjectKey(m *event.Match, same []string) string {
-	out := m.Node
+	var out strings.Builder
+	out.WriteString(m.Node)
 	for _, name := range same {
-		out += "\x00" + m.Capture(name)
+		out.WriteString("\x00" + m.Capture(name))
 	}
-	return out
+	return out.String()
 }
 
 // Span returns the start and end of a node's log.

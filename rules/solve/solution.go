@@ -29,9 +29,9 @@ type binding[V comparable] struct {
 
 // get returns the latest value bound to name, and whether there is one.
 func (b bindings[V]) get(name string) (V, bool) {
-	for i := len(b) - 1; i >= 0; i-- {
-		if b[i].name == name {
-			return b[i].value, true
+	for _, v := range slices.Backward(b) {
+		if v.name == name {
+			return v.value, true
 		}
 	}
 	var none V

@@ -268,14 +268,15 @@ func (s *solver) failedConditions(clause *rules.Clause, m *event.Match, a *Solut
 			continue
 		}
 
-		text := rules.DescribeWhere(want)
+		var text strings.Builder
+		text.WriteString(rules.DescribeWhere(want))
 		for _, ref := range rules.ReferencedNames(want) {
-			text += fmt.Sprintf(" (%s is %q)", ref, s.resolve(ref, m, a))
+			text.WriteString(fmt.Sprintf(" (%s is %q)", ref, s.resolve(ref, m, a)))
 		}
 		if got == "" {
-			why = append(why, fmt.Sprintf("it has no %s; required: %s %s", name, name, text))
+			why = append(why, fmt.Sprintf("it has no %s; required: %s %s", name, name, text.String()))
 		} else {
-			why = append(why, fmt.Sprintf("%s is %s; required: %s %s", name, got, name, text))
+			why = append(why, fmt.Sprintf("%s is %s; required: %s %s", name, got, name, text.String()))
 		}
 	}
 	return why

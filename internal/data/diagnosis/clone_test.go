@@ -36,8 +36,7 @@ func TestClone_EveryHiddenFieldDeclaresItself(t *testing.T) {
 			check(typ.Elem(), path, isHidden)
 		case kind == reflect.Struct && !seen[typ]:
 			seen[typ] = !isHidden
-			for i := range typ.NumField() {
-				f := typ.Field(i)
+			for f := range typ.Fields() {
 				name, tag, isSerialized := typ.Name()+"."+f.Name, f.Tag.Get("clone"), f.Tag.Get("json") != "-"
 				switch {
 				case !f.IsExported() && typ != reflect.TypeFor[time.Time]():
@@ -63,7 +62,7 @@ func TestClone_LeavesOutPrivateValues(t *testing.T) {
 			Listings: []Listing{{Namespace: private}}, Lost: []string{"gap"},
 		}},
 		Diagnoses: []Diagnosis{{Remediation: []Step{{
-			Outline: Outline{PartsCommand: private}, RunOn: RunOn{Hosts: []string{private}}, Script: private,
+			PartsCommand: private, RunOn: RunOn{Hosts: []string{private}}, Script: private,
 		}}}},
 	}
 
@@ -76,7 +75,7 @@ func TestClone_LeavesOutPrivateValues(t *testing.T) {
 }
 
 func TestClone_KeepsInconclusiveAnswer(t *testing.T) {
-	part := Step{Outline: Outline{Level: 1}}
+	part := Step{Level: 1}
 	r := &Result{
 		Excerpt:      &Excerpt{Routine: true},
 		Inconclusive: []Diagnosis{{Interpreted: true, Remediation: []Step{{}, part}}},

@@ -10,8 +10,7 @@ func TestTextOf_EveryStringDeclaresItsKind(t *testing.T) {
 	var check func(owner reflect.Type)
 	check = func(owner reflect.Type) {
 		seen[owner] = true
-		for i := range owner.NumField() {
-			f := owner.Field(i)
+		for f := range owner.Fields() {
 			elem := f.Type
 			for elem.Kind() == reflect.Pointer || elem.Kind() == reflect.Slice || elem.Kind() == reflect.Array {
 				elem = elem.Elem()

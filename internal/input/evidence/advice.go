@@ -96,7 +96,7 @@ func readAdvice(lines [][]byte, visit func(Advice)) (n int) {
 // parseAdviceRow parses the row at the start of lines, which may be wrapped, and returns its number of lines or 0.
 func parseAdviceRow(lines [][]byte) (Advice, int) {
 	const maxLines = 5
-	text := ""
+	var text strings.Builder
 	for i, line := range lines[:min(len(lines), maxLines)] {
 		trimmed := bytes.TrimSpace(line)
 		startsRow := bytes.HasPrefix(trimmed, []byte("OKAY")) || bytes.HasPrefix(trimmed, []byte("ERROR:"))
@@ -104,8 +104,8 @@ func parseAdviceRow(lines [][]byte) (Advice, int) {
 			break
 		}
 
-		text += strings.TrimRight(string(line), "\r\n")
-		if m := adviceRow().FindStringSubmatch(strings.TrimSpace(text)); m != nil {
+		text.WriteString(strings.TrimRight(string(line), "\r\n"))
+		if m := adviceRow().FindStringSubmatch(strings.TrimSpace(text.String())); m != nil {
 			number := func(i int) int {
 				n, _ := strconv.Atoi(m[i])
 				return n
@@ -122,7 +122,7 @@ func parseAdviceRow(lines [][]byte) (Advice, int) {
 			}, i + 1
 		}
 
-		if m := adviceOrphan().FindStringSubmatch(strings.TrimSpace(text)); m != nil && m[2] != "" {
+		if m := adviceOrphan().FindStringSubmatch(strings.TrimSpace(text.String())); m != nil && m[2] != "" {
 			return Advice{Identity: m[1]}, i
 		} else if m != nil {
 			return Advice{Service: m[1]}, i

@@ -8,7 +8,6 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
-	"zlog/internal/data/diagnosis"
 )
 
 // aliaser makes the copies of the evidence that may be shared. Each method names the fields that it copies, and never
@@ -89,7 +88,7 @@ func (a *aliaser) pemSetting(s *PEMSetting) *PEMSetting {
 		return nil
 	}
 	return &PEMSetting{
-		Setting:      Setting{Key: s.Key, Line: s.Line},
+		Key: s.Key, Line: s.Line,
 		Certificates: copyEach(s.Certificates, a.certificate),
 	}
 }
@@ -279,7 +278,7 @@ func (a *aliaser) clientResult(c clientResult) clientResult {
 func (a *aliaser) deviceLog(l deviceLog) deviceLog {
 	return deviceLog{
 		Source: a.File(l.Source),
-		Device: diagnosis.Device{Key: a.key(l.Key), Name: a.Name(l.Name), Role: l.Role},
+		Key:    a.key(l.Key), Name: a.Name(l.Name), Role: l.Role,
 	}
 }
 

@@ -60,10 +60,10 @@ func readValidations(lines [][]byte) validationRun {
 // parseValidationRow parses the row at the start of lines, which may be wrapped, and returns its number of lines or 0.
 func parseValidationRow(lines [][]byte) (Validation, int) {
 	const maxLines = 4
-	text := ""
+	var text strings.Builder
 	for i, line := range lines[:min(len(lines), maxLines)] {
-		text += strings.TrimRight(string(line), "\r\n")
-		if m := validationRow().FindStringSubmatch(text); m != nil {
+		text.WriteString(strings.TrimRight(string(line), "\r\n"))
+		if m := validationRow().FindStringSubmatch(text.String()); m != nil {
 			return Validation{ID: m[1], RouterID: m[2], State: m[3], Fixed: m[4] == "true"}, i + 1
 		}
 	}

@@ -36,10 +36,10 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 		return
 	}
 
-	c := &changeLine{Change: change.Change{
+	c := &changeLine{
 		Line: m, Affects: strings.Fields(m.Capture(capture.Touches)), Service: m.Capture(capture.Service),
 		Router: m.Capture(capture.Router), IsLocal: m.Capture(capture.Local) != "",
-	}}
+	}
 
 	if is := m.Capture(capture.Version); is != "" {
 		if was := l.version; was != "" && was != is {

@@ -93,10 +93,12 @@ func (l *outcomeLog) periods(service string, starts []time.Time) (all []Period) 
 			tally := l.tally(part.start, part.end)
 			tally.Service = service
 
-			p := Period{From: tally.First.Time, Last: tally.Last.Time, Dials: max(tally.Dials, tally.Failed)}
-			p.Failures = tally
-			p.Error = part.deciding.errorOf()
-			p.isFresh = isFresh(part.start)
+			p := Period{
+				From: tally.First.Time, Last: tally.Last.Time, Dials: max(tally.Dials, tally.Failed),
+				Failures: tally,
+				Error:    part.deciding.errorOf(),
+				isFresh:  isFresh(part.start),
+			}
 			p.votes = part.votes[p.Error].total()
 			p.Line.Source, p.Line.Line = part.deciding.source, part.deciding.line
 			if after := &l.successes[part.end]; !after.first.IsZero() && (part.end < end || !recovered) {

@@ -105,8 +105,10 @@ type SavedApply struct {
 func (c *Collector) Save() Saved {
 	out := Saved{Streams: []SavedStream{}, Warnings: saveByStream(c.Warnings), Searched: saveByStream(c.searched)}
 	for _, s := range c.order {
-		v := SavedStream{Source: s.Key.Source, Name: s.Key.Stream, First: s.First, Last: s.Last}
-		v.Saved = c.Record.Log(s.Key).Save()
+		v := SavedStream{
+			Source: s.Key.Source, Name: s.Key.Stream, First: s.First, Last: s.Last,
+			Saved: c.Record.Log(s.Key).Save(),
+		}
 		v.Series = generic.Map(v.Series, withoutMarks)
 		v.Matches = withoutMarks(v.Matches)
 		for _, a := range c.thinned(s, savedQuota) {

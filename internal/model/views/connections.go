@@ -85,10 +85,11 @@ func (v *Views) unloggedControlChannels(
 			continue
 		}
 
-		up := health.Span{}
-		up.Kind = diagnosis.ControlChannel
-		up.Peer = peer.Name
-		up.Time = n.First
+		up := health.Span{
+			Kind: diagnosis.ControlChannel,
+			Peer: peer.Name,
+			Time: n.First,
+		}
 		if run := n.LifetimeAt(at); run != nil && run.LastStartupLine() != nil {
 			up.Time = run.From()
 		}

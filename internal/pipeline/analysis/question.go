@@ -37,8 +37,10 @@ func (sess *Session) answerQuestion(rec *smallInputRecorder, out *Outcome) {
 	var known []describe.Message
 	for i := range events {
 		e := &events[i]
-		m := describe.Message{Event: e, Node: out.History.NodeOf(e.Source, e.Stream)}
-		m.Interpretation = a.Rules.Interpret(unquote(strings.TrimSpace(e.Text)), finding.ReadText)
+		m := describe.Message{
+			Event: e, Node: out.History.NodeOf(e.Source, e.Stream),
+			Interpretation: a.Rules.Interpret(unquote(strings.TrimSpace(e.Text)), finding.ReadText),
+		}
 		if !e.Loose && m.Rank() > describe.RankRoutine {
 			return // the analysis has dismissed this record on evidence that its text alone lacks
 		}

@@ -48,18 +48,18 @@ func Build(entries ...string) *history.History {
 
 // Dump formats a history for comparison.
 func Dump(s *history.History) string {
-	var out string
+	var out strings.Builder
 	for _, n := range s.Nodes {
-		out += fmt.Sprintf("node %s %s %v %s-%s %d lines %d applied\n",
-			n.Name, n.ID, n.Sources, n.First, n.Last, len(n.Matches), len(n.Streams[0].Applied))
+		out.WriteString(fmt.Sprintf("node %s %s %v %s-%s %d lines %d applied\n",
+			n.Name, n.ID, n.Sources, n.First, n.Last, len(n.Matches), len(n.Streams[0].Applied)))
 		for _, r := range n.Lifetimes {
-			out += fmt.Sprintf("run %s-%s %s\n", r.From(), r.To(), r.Exit())
+			out.WriteString(fmt.Sprintf("run %s-%s %s\n", r.From(), r.To(), r.Exit()))
 		}
 	}
 	for _, f := range s.Facts {
-		out += fmt.Sprintf("%s %s %v %s:%d\n", f.Signature, f.Node, f.Captures, f.Source, f.Line)
+		out.WriteString(fmt.Sprintf("%s %s %v %s:%d\n", f.Signature, f.Node, f.Captures, f.Source, f.Line))
 	}
-	return out
+	return out.String()
 }
 
 // ConcatenatedLogMatches returns the matches of a log that two controllers wrote, one after the other.

@@ -53,8 +53,8 @@ type port struct {
 
 func layoutWideMap(g *mapGraph) mapDrawing {
 	m := &wideMap{
-		mapDrawing: mapDrawing{Name: "wide", W: WideWidth, Boxes: make([]mapBox, len(g.boxes))},
-		g:          g, cells: make([]cell, len(g.boxes)), ports: map[port][]int{},
+		Name: "wide", W: WideWidth, Boxes: make([]mapBox, len(g.boxes)),
+		g: g, cells: make([]cell, len(g.boxes)), ports: map[port][]int{},
 	}
 	band, columns := m.assignCells()
 

@@ -19,8 +19,8 @@ func TestWithoutEchoes_KeepsWhatAddsSomething(t *testing.T) {
 		{"open raft.db: permission denied", "panic: (*logrus.Entry) 0xc000", "", 1, 1},
 	} {
 		a := &Answer{Finding: &diagnosis.Diagnosis{}, Evidence: []EvidenceLine{
-			{Evidence: diagnosis.Evidence{Line: 1, Signature: "a", Text: c.first, Count: c.count}},
-			{Evidence: diagnosis.Evidence{Line: 2, Signature: "b", Text: c.second, Count: c.count, Note: c.note}},
+			{Line: 1, Signature: "a", Text: c.first, Count: c.count},
+			{Line: 2, Signature: "b", Text: c.second, Count: c.count, Note: c.note},
 		}}
 		if got := a.WithoutEchoes(a.Evidence); len(got) != c.want || got[0].Line != 1 {
 			t.Errorf("%+v: got %+v", c, got)

@@ -326,7 +326,8 @@ func clusterNotes(r *diagnosis.Result) []string {
 		names[c.Verdict] = append(names[c.Verdict], name)
 	}
 
-	note := fmt.Sprintf("The logs come from %d clusters.", len(r.Clusters))
+	var note strings.Builder
+	note.WriteString(fmt.Sprintf("The logs come from %d clusters.", len(r.Clusters)))
 	for _, v := range []struct {
 		verdict diagnosis.Verdict
 		label   string
@@ -334,13 +335,13 @@ func clusterNotes(r *diagnosis.Result) []string {
 		{diagnosis.Healthy, "Healthy"}} {
 		switch n := len(names[v.verdict]); {
 		case n > maxNamedClusters:
-			note += fmt.Sprintf(" %s: %d clusters.", v.label, n)
+			note.WriteString(fmt.Sprintf(" %s: %d clusters.", v.label, n))
 		case n > 0:
-			note += fmt.Sprintf(" %s: %s.", v.label, textutil.And(names[v.verdict]))
+			note.WriteString(fmt.Sprintf(" %s: %s.", v.label, textutil.And(names[v.verdict])))
 		}
 	}
 	if d := unjoinedClusters(r); d != nil && r.Verdict != diagnosis.Healthy && !slices.Contains(Findings(r), d) {
-		note += " " + EnsurePeriod(d.Summary)
+		note.WriteString(" " + EnsurePeriod(d.Summary))
 	}
-	return []string{note}
+	return []string{note.String()}
 }

@@ -124,8 +124,8 @@ func (st *state) rewind(history *intake.Saved) (end time.Time) {
 	}
 
 	history.Streams = slices.DeleteFunc(history.Streams, func(s intake.SavedStream) bool { return rewound[s.Source] })
-	for i := len(st.Unknown.Groups) - 1; i >= 0; i-- {
-		if rewound[st.Unknown.Groups[i].Group.Source] {
+	for i, v := range slices.Backward(st.Unknown.Groups) {
+		if rewound[v.Group.Source] {
 			st.Unknown.Groups = slices.Delete(st.Unknown.Groups, i, i+1)
 		}
 	}

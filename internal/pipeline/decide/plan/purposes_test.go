@@ -12,8 +12,10 @@ import (
 
 func TestSelectForResolved_AfterRecovery(t *testing.T) {
 	afterRecovery := func(purposes ...diagnosis.Purpose) any {
-		d := draft{Planner: &Planner{set: &rules.Set{}}, Finding: linked("failed 0")}
-		d.Status = diagnosis.Resolved
+		d := draft{
+			Planner: &Planner{set: &rules.Set{}}, Finding: linked("failed 0"),
+			Status: diagnosis.Resolved,
+		}
 		for _, purpose := range purposes {
 			d.Remediation = append(d.Remediation, step{Purpose: purpose})
 		}

@@ -7,10 +7,14 @@ import (
 )
 
 func TestWithoutOfferedRemoval_KeepsRemovalOfNamedMember(t *testing.T) {
-	guard := diagnosis.Step{Do: "Check."}
-	guard.StandardGuard = diagnosis.RemoveMember
-	offered := diagnosis.Step{Do: "Remove."}
-	offered.Hazard = diagnosis.RemoveMember
+	guard := diagnosis.Step{
+		Do:            "Check.",
+		StandardGuard: diagnosis.RemoveMember,
+	}
+	offered := diagnosis.Step{
+		Do:     "Remove.",
+		Hazard: diagnosis.RemoveMember,
+	}
 	named := offered
 	named.Member = "ctrl2"
 	start := diagnosis.Step{Do: "Start."}

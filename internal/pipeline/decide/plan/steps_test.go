@@ -66,8 +66,10 @@ func TestAdaptSteps(t *testing.T) {
 func TestNameHosts(t *testing.T) {
 	host := func(log string, machines ...string) any {
 		c := linked(log)
-		d := draft{Planner: &Planner{set: testRules(), nodes: c.Scope.Nodes}}
-		d.Nodes = c.Nodes
+		d := draft{
+			Planner: &Planner{set: testRules(), nodes: c.Scope.Nodes},
+			Nodes:   c.Nodes,
+		}
 		for _, m := range machines {
 			d.Remediation = append(d.Remediation, step{RunOn: runOn(m)})
 		}
@@ -144,7 +146,7 @@ func TestDetectInstallations_Wrappers(t *testing.T) {
 		h := c.Scope.History
 		h.Plan.Pieces = nil
 		for _, s := range all {
-			h.Plan.Pieces = append(h.Plan.Pieces, &streams.Piece{Stream: s, Key: streams.Key{Source: "c1.log"}})
+			h.Plan.Pieces = append(h.Plan.Pieces, &streams.Piece{Stream: s, Source: "c1.log"})
 		}
 		New(&diagnosis.Result{Nodes: c.Scope.Nodes}, c.Scope, list(c), nil)
 		return c.Scope.Nodes[0].Installation
