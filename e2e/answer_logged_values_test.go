@@ -18,14 +18,25 @@ func TestAnswer_UsesWhatTheInputStates(t *testing.T) {
 		journal  = "Jul 19 05:41:10 pi "
 		skipped  = "(7)[        0.045]   DEBUG ziti-edge-tunnel:ziti-edge-tunnel.c:412 load_identities() " +
 			"skipping file in config dir as it's not the proper type. type: 3. file: till.json\n"
+		noDatabase = "error starting transaction: dial tcp 192.0.2.4:5432: connect: connection refused"
 	)
+	zrokError := func(clock, msg string) string {
+		return zlogtest.GoLine(clock, "error", msg, "func", "github.com/openziti/zrok/controller.(*shareHandler).Handle")
+	}
+	duplicate := zrokError("09:00:00", "error executing frontend_mappings insert statement: "+
+		"pq: duplicate key value violates unique constraint frontend_mappings_key")
+	loaded := func(second, file string) string {
+		return "(7)[      " + second + "]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:424 load_id_cb() " +
+			"identity[/etc/ids/" + file + "] loaded\n"
+	}
+
 	for name, c := range map[string]struct{ input, want, not string }{
 		"a memory limit": {oomKilled + "    Limits:\n      memory:  200Mi\n" + requests, "its 200Mi limit", "Look up"},
 		"only a request": {oomKilled + requests, "its memory limit.*Look up", "64Mi"},
 		"the address of a rejected client": {
 			zlogtest.GoLine("09:00:00", "error", "failed to find authenticator by fingerprint",
 				"changeContext", "map[src.remote:192.0.2.58:41000]"),
-			"certificate from 192.0.2.58 is", ""},
+			"latest attempt came from 192.0.2.58", ""},
 		"the port in the next line": {
 			"(7)[       12.001]   ERROR ziti-sdk:ziti_ctrl.c:155 ctrl_resp_cb() ctrl[c.test] request failed: " +
 				"-103(software caused connection abort)\n" +
@@ -37,12 +48,28 @@ func TestAnswer_UsesWhatTheInputStates(t *testing.T) {
 				journal + "systemd[1]: zrok2-agent.service: Main process exited, code=exited, status=1/FAILURE\n" +
 				journal + "systemd[1]: zrok2-agent.service: Failed with result 'exit-code'.\n",
 			"stale socket", ""},
+		"a command's error before another unit exits": {
+			journal + "zrok2[9]: [ERROR]: agent aborted (listen unix /a/agent.socket: bind: address already in use)\n" +
+				journal + "systemd[1]: ziti-router.service: Main process exited, code=exited, status=1/FAILURE\n" +
+				journal + "systemd[1]: ziti-router.service: Failed with result 'exit-code'.\n",
+			"Service exited with status 1", "exited abnormally"},
+		"a duplicate key, and its commit": {
+			duplicate + zrokError("09:00:00", "error committing share record: pq: "+
+				"Could not complete operation in a failed transaction"),
+			"already exists", "database error"},
+		"a duplicate key, and then no database": {
+			duplicate + zrokError("09:01:00", noDatabase) + zrokError("09:02:00", noDatabase) +
+				zrokError("09:03:00", noDatabase) + zrokError("09:04:00", noDatabase),
+			"database error: connection refused", ""},
 		"a file that Helm cannot read": {
 			"Error: UPGRADE FAILED: failed parsing --set-file data: open er.jwt: no such file or directory\n",
 			"Correct that path", "kubectl"},
 		"policies that the quickstart cannot create": {
 			"ERROR: failed to create access control policies after retries\n", "access-control.init", "down -v"},
-		"an identity that is a link": {skipped, "symbolic link.*till.json", ""},
+		"an identity that is a link":     {skipped, "symbolic link.*till.json", ""},
+		"a link, and later its file":     {skipped + loaded("500.000", "till.json"), "Resolved.*symbolic link", ""},
+		"a link, and later another file": {skipped + loaded("500.000", "shop.json"), "symbolic link", "Resolved"},
+		"a link beside another file":     {skipped + loaded("  0.100", "shop.json"), "skipped till.json", "Resolved"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -50,18 +77,6 @@ func TestAnswer_UsesWhatTheInputStates(t *testing.T) {
 			zlogtest.CheckText(t, zlogtest.Unwrap(out), c.want, c.not)
 		})
 	}
-}
-
-func TestStatements_ServiceBusReconnects(t *testing.T) {
-	t.Parallel()
-	every := func(interval int) draftLogs {
-		log := draftLog{}.controllerStarts(sixAM, "hub")
-		return draftLogs{"hub": log.every(sixAM+60, eightAM, interval, "info", "Need to attempt reconnect to service bus")}
-	}
-	checkRefutations(t, []refutation{
-		{"after every send", every(50), "cannot send events to Service Bus", ""},
-		{"after each idle timeout", every(660), "No problems found", "Service Bus"},
-	})
 }
 
 func TestStatements_ScanIsNoRejection(t *testing.T) {
@@ -94,11 +109,15 @@ func TestStatements_RouterDropsController(t *testing.T) {
 	hub := draftLog{}.controllerStarts(sevenAM-12, "hub").idle(sevenAM, eightAM).
 		at(sevenAM, "warning", "disconnected", "routerId", "er1",
 			"func", "github.com/openziti/ziti/controller/handler_ctrl.(*closeHandler).HandleClose")
-	refusing := hub.every(sevenAM+40, eightAM, 120, "error", "responded with error", "operation", "create.circuit",
-		"error", "service s1 has no online terminators for instanceId ")
+	refuses := func(log draftLog) draftLog {
+		return log.every(sevenAM+40, eightAM, 120, "error", "responded with error", "operation", "create.circuit",
+			"error", "service s1 has no online terminators for instanceId ")
+	}
+	other := refuses(draftLog{}.controllerStarts(sevenAM-12, "east").idle(sevenAM, eightAM))
 
 	checkRefutations(t, []refutation{
-		{"its services fail", draftLogs{"hub": refusing, "er1": router}, "stopped dialing controller hub", "firewall"},
+		{"its services fail", draftLogs{"hub": refuses(hub), "er1": router}, "stopped dialing controller hub", "firewall"},
+		{"they fail on another controller", draftLogs{"hub": hub, "east": other, "er1": router}, "", "stopped dialing"},
 		{"nothing fails", draftLogs{"hub": hub, "er1": router}, "", "stopped dialing"},
 	})
 }

@@ -31,20 +31,23 @@ signatures:
   - id: identity-link-skipped
     title: Tunneler skips an identity file that is a symbolic link
     category: clients
-    severity: error
+    severity: warning # the link may be another name for a file that does load
     program: edge-tunnel
     when: # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, at debug level. Type 3 is UV_DIRENT_LINK.
       - {msg: {regex: '^skipping file in config dir as it''s not the proper type\. type: 3\. file: .*\.json$'}, hint: not the proper type}
+    unless: [{msg: {suffix: 'file: config.json'}}] # the tunneler's own settings
     finding: true
-    capture: {name: {field: msg, regex: 'file: (.*)'}}
+    capture: {file-name: {field: msg, regex: 'file: (.*)'}}
     harmless:
-      - {then: [identity-loaded], within: 1m}
-    retried: {once: true, success: [identity-loaded]}
-    meaning: The tunneler loads only regular files from its identity directory, so it runs without {name|that identity}.
-    resolved-meaning: The tunneler loads only regular files from its identity directory, so it skipped {name|that identity}.
+      - {then: [identity-loaded], within: 1m, same: [file-name]}
+    retried: {once: true, subject: [file-name], success: [identity-loaded]}
+    meaning: >-
+      The tunneler loads only regular files from its identity directory, so it skipped {file-name|the link}. That
+      identity is missing, unless the link points to a file that the tunneler did load.
+    resolved-meaning: The tunneler loads only regular files from its identity directory, so it skipped {file-name|the link}.
     steps:
       - repair: >-
-          Replace the link {name|in the identity directory} with the file itself, or pass its path with `--identity`.
+          Replace the link {file-name|in the identity directory} with the file itself, or pass its path with `--identity`.
           In a container, mount the file at that path; a Secret needs `subPath`.
         run-on: the tunneler's host
         warning: the file holds the identity's private key, so let only the tunneler's user read it.
@@ -58,7 +61,9 @@ signatures:
         run-on: the tunneler's host
     samples:
       match: ['(7)[        0.010]   DEBUG ziti-edge-tunnel:ziti-edge-tunnel.c:412 load_identities() skipping file in config dir as it''s not the proper type. type: 3. file: till.json']
-      no-match: ['(7)[        0.010]   DEBUG ziti-edge-tunnel:ziti-edge-tunnel.c:412 load_identities() skipping file in config dir as it''s not the proper type. type: 2. file: old.json']
+      no-match:
+        - '(7)[        0.010]   DEBUG ziti-edge-tunnel:ziti-edge-tunnel.c:412 load_identities() skipping file in config dir as it''s not the proper type. type: 2. file: old.json'
+        - '(7)[        0.010]   DEBUG ziti-edge-tunnel:ziti-edge-tunnel.c:412 load_identities() skipping file in config dir as it''s not the proper type. type: 3. file: config.json'
 
   - id: identity-file-found
     title: Tunneler found an identity file
@@ -77,7 +82,9 @@ signatures:
     category: clients
     severity: info
     when: [{msg: '{quote:identity-loaded}', hint: load_id_cb()}]
-    capture: {loaded-identity: {field: msg, regex: '^identity\[(.+)\] loaded'}}
+    capture:
+      loaded-identity: {field: msg, regex: '^identity\[(.+)\] loaded'}
+      file-name: {field: msg, regex: '([^/\\\[]+)\] loaded'}
     harmless-note: This is a routine message.
     meaning: The identity file is valid. Authentication follows.
     samples:

@@ -32,13 +32,12 @@ signatures:
   - id: zrok-record-exists
     title: zrok controller cannot store a record, because one with that key already exists
     category: zrok
-    severity: error
+    severity: warning # one request fails, and the database works
     program: zrok
     operation: handle a request
     texts: # zrok/controller/store, with the words of PostgreSQL and SQLite
-      - 'insert statement: pq: duplicate key value violates unique constraint %s'
-      - 'insert statement: UNIQUE constraint failed: %s'
-    explains: [zrok-service-data-trouble]
+      - 'frontend_mappings insert statement: pq: duplicate key value violates unique constraint %s'
+      - 'frontend_mappings insert statement: UNIQUE constraint failed: %s'
     meaning: The database responded, and rejected the new row, so the request failed.
     causes:
       - cause: The name or token is in use.
@@ -60,6 +59,7 @@ signatures:
         - '{"level":"error","msg":"error binding frontend mapping to frontend ''f1'': error executing frontend_mappings insert statement: pq: duplicate key value violates unique constraint \"frontend_mappings_key\""}'
       no-match:
         - '{"level":"error","msg":"error committing share record: dial tcp 192.0.2.4:5432: connect: connection refused"}'
+        - '{"level":"error","msg":"error executing accounts insert statement: UNIQUE constraint failed: accounts.email"}'
 
   - id: zrok-service-data-trouble
     title: zrok controller hit a database error
@@ -76,6 +76,7 @@ signatures:
       - error creating share name mapping # zrok/controller/share.go
     harmless:
       - {times: 3, in: 1h}
+      - {when: {msg: in a failed transaction}, after: [zrok-record-exists], within: 2s} # the commit of that request
     meaning: A lookup or write failed, so the request or task that needed it failed.
     causes:
       - cause: The requested record does not exist, such as a deleted share.
