@@ -116,7 +116,8 @@ func TestStatements_RouterDropsController(t *testing.T) {
 	other := refuses(draftLog{}.controllerStarts(sevenAM-12, "east").idle(sevenAM, eightAM))
 
 	checkRefutations(t, []refutation{
-		{"its services fail", draftLogs{"hub": refuses(hub), "er1": router}, "stopped dialing controller hub", "firewall"},
+		{"its services fail", draftLogs{"hub": refuses(hub), "er1": router},
+			"stopped dialing controller hub", "firewall"},
 		{"they fail on another controller", draftLogs{"hub": hub, "east": other, "er1": router}, "", "stopped dialing"},
 		{"nothing fails", draftLogs{"hub": hub, "er1": router}, "", "stopped dialing"},
 	})

@@ -234,7 +234,8 @@ func TestSigns_PlanEndsAfterLikelyRepair(t *testing.T) {
 
 	const removal = ", 08:59:30 terminator-removed wiki"
 	const tied = "ctrl2: 07:00 peer-connected ctrl1, 09:00 peer-leaves ctrl1, 09:00:03 abstains, 09:01 leaderless"
-	zlogtest.CheckText(t, answer(tied), `1\. On ctrl1, start.*3\. [^.]*confirm.*4\. If that has not helped`, "another member")
+	zlogtest.CheckText(t, answer(tied),
+		`1\. On ctrl1, start.*3\. [^.]*confirm.*4\. If that has not helped`, "another member")
 	zlogtest.CheckText(t, answer(tied, "--verbose"), `If so, stop here.*4\. On another member.*confirm`, "")
 	zlogtest.CheckText(t, answer(failingWiki+removal+stops), `1\. On gw, start.*create a Bind policy`, "has not helped")
 	zlogtest.CheckText(t, answer(failingWiki+stops), `1\. Check who may host.*On gw, start`, "has not helped")
