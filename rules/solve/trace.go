@@ -271,7 +271,7 @@ func (s *solver) failedConditions(clause *rules.Clause, m *event.Match, a *Solut
 		var text strings.Builder
 		text.WriteString(rules.DescribeWhere(want))
 		for _, ref := range rules.ReferencedNames(want) {
-			text.WriteString(fmt.Sprintf(" (%s is %q)", ref, s.resolve(ref, m, a)))
+			fmt.Fprintf(&text, " (%s is %q)", ref, s.resolve(ref, m, a))
 		}
 		if got == "" {
 			why = append(why, fmt.Sprintf("it has no %s; required: %s %s", name, name, text.String()))

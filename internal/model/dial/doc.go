@@ -37,6 +37,7 @@
 //   - When a service worked or failed, and how many dials did: Network.Periods, Tally and RecoveryOf (period.go).
 //   - Whether a dial proves a recovery: Network.ProofOf (redial.go).
 //   - Whether backend resets are ordinary: Network.ResetShareOf (reset_share.go, reset_delay.go).
+//   - Whether a service has a terminator: LackOfTerminator and LastRemoval (hosting.go).
 //   - Whether a failed login got no response: the capture unanswered (unanswered_login.go).
 //   - Where one fault of a service ends and the next begins: Conclusions.SeparateOutages (phase.go).
 package dial

@@ -50,14 +50,14 @@ func Build(entries ...string) *history.History {
 func Dump(s *history.History) string {
 	var out strings.Builder
 	for _, n := range s.Nodes {
-		out.WriteString(fmt.Sprintf("node %s %s %v %s-%s %d lines %d applied\n",
-			n.Name, n.ID, n.Sources, n.First, n.Last, len(n.Matches), len(n.Streams[0].Applied)))
+		fmt.Fprintf(&out, "node %s %s %v %s-%s %d lines %d applied\n",
+			n.Name, n.ID, n.Sources, n.First, n.Last, len(n.Matches), len(n.Streams[0].Applied))
 		for _, r := range n.Lifetimes {
-			out.WriteString(fmt.Sprintf("run %s-%s %s\n", r.From(), r.To(), r.Exit()))
+			fmt.Fprintf(&out, "run %s-%s %s\n", r.From(), r.To(), r.Exit())
 		}
 	}
 	for _, f := range s.Facts {
-		out.WriteString(fmt.Sprintf("%s %s %v %s:%d\n", f.Signature, f.Node, f.Captures, f.Source, f.Line))
+		fmt.Fprintf(&out, "%s %s %v %s:%d\n", f.Signature, f.Node, f.Captures, f.Source, f.Line)
 	}
 	return out.String()
 }

@@ -327,7 +327,7 @@ func clusterNotes(r *diagnosis.Result) []string {
 	}
 
 	var note strings.Builder
-	note.WriteString(fmt.Sprintf("The logs come from %d clusters.", len(r.Clusters)))
+	fmt.Fprintf(&note, "The logs come from %d clusters.", len(r.Clusters))
 	for _, v := range []struct {
 		verdict diagnosis.Verdict
 		label   string
@@ -335,9 +335,9 @@ func clusterNotes(r *diagnosis.Result) []string {
 		{diagnosis.Healthy, "Healthy"}} {
 		switch n := len(names[v.verdict]); {
 		case n > maxNamedClusters:
-			note.WriteString(fmt.Sprintf(" %s: %d clusters.", v.label, n))
+			fmt.Fprintf(&note, " %s: %d clusters.", v.label, n)
 		case n > 0:
-			note.WriteString(fmt.Sprintf(" %s: %s.", v.label, textutil.And(names[v.verdict])))
+			fmt.Fprintf(&note, " %s: %s.", v.label, textutil.And(names[v.verdict]))
 		}
 	}
 	if d := unjoinedClusters(r); d != nil && r.Verdict != diagnosis.Healthy && !slices.Contains(Findings(r), d) {
