@@ -55,3 +55,11 @@ func TestStories_EveryViewTellsHowAProcessEnds(t *testing.T) {
 		})
 	}
 }
+
+func TestState_TunnelerWithoutAnInterfaceIsDown(t *testing.T) {
+	t.Parallel()
+	const log = "(7)[        0.000]    INFO ziti-sdk:utils.c:169 ziti_log_init() Ziti C SDK version 1.18.7 @abc(HEAD) starting at (2026-04-05T10:00:01.000)\n" +
+		"(7)[        1.500]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:913 run_tunnel() failed to open network interface: failed to open tun device:Operation not permitted\n"
+	_, state, _ := zlogtest.Run(t, log, "state")
+	zlogtest.CheckText(t, state, "tunneler +down", "running")
+}

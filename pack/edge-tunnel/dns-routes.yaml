@@ -9,10 +9,10 @@ signatures:
     severity: critical
     program: edge-tunnel
     operation: set up interception
+    effect: crashed
     texts:
       - 'failed to open network interface: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'tun initialization failed: %s' # edge/tunnel/intercept/tun/tun.go, until 0.17
-    capture: [reason]
     meaning: The process exited, because it cannot intercept or host services in this mode without the interface.
     resolved-meaning: The tunneler exited at startup, so it did not intercept or host any services.
     causes:
