@@ -33,17 +33,26 @@ const (
 	minLoopRestarts = 3
 )
 
+// AlwaysStable is the run that ends any loop. Another crash may well follow, but it is no current outage.
+const AlwaysStable = 7 * 24 * time.Hour
+
+// HasStayedUp reports whether a run ends the failures of a process. longest is the longest run of the loop before it,
+// or 0. This is the only such test.
+func HasStayedUp(run, longest time.Duration) bool {
+	return run >= min(AlwaysStable, max(backOffReset, 2*longest))
+}
+
 // maxLoopRun is the longest run after which an exit continues a series, whenever the earlier restarts were.
 const maxLoopRun = 24 * time.Hour
 
 // IsLoopingAt reports whether a running container is, at a time, only between two of a series of exits. The count of
-// restarts has no age, so the last run must be short or typical, and the present one not twice as long.
+// restarts has no age, so the last run must be short or typical.
 func (c *ContainerState) IsLoopingAt(now time.Time) bool {
 	lastRun := c.Exit.Finished.Sub(c.Exit.Started)
 	lacksCount := c.Restarts == 0 && !c.Exit.Started.IsZero() // a filter has cut it from the description
 	isFrequent := c.Restarts >= minLoopRestarts && (lastRun <= maxLoopRun || c.isTypicalRun(lastRun))
 	isSeries := isFrequent || lacksCount && c.WasBackedOff()
-	return isSeries && now.Sub(c.RunningSince) < max(backOffReset, 2*lastRun)
+	return isSeries && !HasStayedUp(now.Sub(c.RunningSince), lastRun)
 }
 
 // isTypicalRun reports whether a run is within a factor of two of the mean of the earlier ones.

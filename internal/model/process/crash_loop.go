@@ -175,7 +175,7 @@ func awaitSlowLoop(all []*Lifetime, logsShutdown bool) {
 		loop.FirstRestart = all[min(i+1, len(all)-1)].from
 		loop.LastRestart = cmp.Or(loop.LastRestart, loop.FirstRestart)
 		loop.Count += max(1, all[i].Crashes())
-		if all[i].ran > maxLoopRun {
+		if all[i].ran > diagnosis.AlwaysStable {
 			break
 		}
 	}

@@ -3,24 +3,16 @@ package process
 import (
 	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/subject"
 )
 
-// A process has stayed up once it has run for minStableRun, and for stableFactor times as long as any in the loop
-// before it. The kubelet resets its back-off after the same ten minutes (pkg/kubelet/kubelet.go). Another crash may
-// well follow a run of maxLoopRun, but it is no current outage.
-const (
-	minStableRun = 10 * time.Minute
-	stableFactor = 2
-	maxLoopRun   = 7 * 24 * time.Hour
-)
-
 // JudgeRun returns what a run shows about a process that had failed. longest is the longest run of the loop before it,
-// or 0. This is the only test of whether a process has stayed up.
+// or 0.
 func JudgeRun(run, longest time.Duration) subject.Condition {
 	switch {
-	case run >= min(maxLoopRun, max(minStableRun, stableFactor*longest)):
+	case diagnosis.HasStayedUp(run, longest):
 		return subject.Working
 	case run > longest+event.Simultaneous:
 		return subject.Unknown
