@@ -1,6 +1,5 @@
 """Stories of a service whose dials fail."""
 
-import incidents
 from netgen import simulation
 from netgen import statements as s
 from netgen.model import FOREVER, HOUR, MINUTE, Service
@@ -94,8 +93,8 @@ class ServiceStory(Story):
             service.backend_errors.append((start, end, "connection refused"))
         else:
             service.unbound.append((start, end))
-            service.host.log(start, incidents.SERVICE_UNAVAILABLE, service.name)
-            service.host.log(start, incidents.SERVICE_REMOVED, service.name, service.id)
+            service.host.log(start, s.C_SERVICE_UNAVAILABLE, service.name)
+            service.host.log(start, s.C_SERVICE_REMOVED, service.name, service.id)
             simulation.log_hosting(service, end)
 
     def dial_on(self) -> None:
