@@ -90,6 +90,11 @@ func (n workOf) signOfStart(l *process.Lifetime) (subject.Sign, bool) {
 	if first := n.MatchesBetween(l.From(), start.At); len(first) > 0 && first[0].Level == event.LevelUnknown {
 		sign.At = start.At // the lifetime begins with a supervisor's lines, such as a refusal to start it
 	}
+	// Only its peers show that it has exited since, so it got past the error that the loop before it logged.
+	isLostSince := l == n.LastLifetime() && l.Ended().State == "" && n.Periods.Last().State.IsDown()
+	if loop := l.OpenLoop(); isLostSince && loop != nil && loop.Line != nil && l.Ran() >= process.AssumeStartedAfter {
+		sign.Condition = subject.Working
+	}
 	justBefore := n.MatchesBetween(l.From().Add(-event.Related), l.From())
 	if l == n.LastLifetime() && slices.ContainsFunc(justBefore, continuesPodLoop) {
 		sign.Condition = subject.Failing
