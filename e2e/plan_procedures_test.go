@@ -164,7 +164,12 @@ func checkNumbers(t *testing.T, plan []diagnosis.Step, brief, verbose, markdown 
 	if section = stepsSection.FindStringSubmatch(brief); section != nil {
 		isPart := func(label string) bool { return strings.Contains(label, ".") }
 		got = slices.DeleteFunc(stepLabels(textMargin.FindAllStringSubmatch(section[1], -1)), isPart)
-		if !slices.Equal(got, slices.DeleteFunc(want, isPart)) {
+		want = slices.DeleteFunc(want, isPart)
+		if strings.Contains(zlogtest.Unwrap(section[1]), "follow the steps for the other causes") { // the last stands for the rest
+			got = got[:len(got)-1]
+			want = want[:min(len(got), len(want))]
+		}
+		if !slices.Equal(got, want) {
 			t.Errorf("the default answer has the steps %v, and the JSON %v", got, want)
 		}
 	}

@@ -233,7 +233,7 @@ func adviceCases() []checkCase {
 	return []checkCase{
 		{"invalid terminator", advice("validate-terminators.txt"), evidence.InvalidTerminator, "Zx4Cv8Bn2M"},
 		{"all routers offline", files{"r.json": entityList(1, edgeRouter("pier", false))}, evidence.AllRoutersOffline, "pier"},
-		{"no terminators", advice("terminators-none.txt"), evidence.NoTerminatorListed, wiki},
+		{"no terminators", files{"advice.txt": inASCII(cli("terminators-none.txt"))}, evidence.NoTerminatorListed, wiki},
 		{"healthy policies", advice("advisor.txt"), "", ""},
 		{"no access", advice("advisor-no-access.txt"), evidence.NoAccess, laptop},
 		{"identity without a router", advice("advisor-identity-no-router.txt"), evidence.NoCommonRouter, laptop},
@@ -241,6 +241,10 @@ func adviceCases() []checkCase {
 		{"common routers offline", advice("advisor-routers-offline.txt"), evidence.CommonRoutersOffline, laptop},
 	}
 }
+
+// inASCII draws a table with characters that every encoding has.
+var inASCII = strings.NewReplacer("│", "|", "─", "-", "╭", "+", "┬", "+", "╮", "+", "├", "+", "┼", "+", "┤", "+",
+	"╰", "+", "┴", "+", "╯", "+").Replace
 
 // failures returns the root causes that come from evidence checks.
 func failures(r *diagnosis.Result) []diagnosis.Diagnosis {

@@ -17,6 +17,7 @@ func TestFollowUp_EveryFailedCheck(t *testing.T) {
 	routers = append(routers, `{"id": "Rk4pW9", "name": "gate", "isOnline": true, "fingerprint": "`+routerClient.fingerprint()+`"}`)
 	sound := analyze(t, controller("east").with(controller("west"), router(), dated, files{
 		"valid.txt":  allValid,
+		"t.txt":      cli("terminators.txt"),
 		"advice.txt": cli("advisor.txt"), "m.txt": members("east leader", "west", "north"), "r.json": entityList(3, routers...)}).write(t))
 	unrelated := analyze(t, dated.write(t))
 	for _, test := range testscope.Sample(t, allCases(), 20) {
