@@ -121,7 +121,7 @@ func TestFindings_Fault(t *testing.T) {
 		{"the host of a node without a log", value("subject", two, at(inventory.Entity{Name: "x", Host: "h"})), "x (h)"},
 		{"not of one with a log", value("subject", two, at(inventory.Entity{Name: "x", Host: "h", Logged: true})), "x"},
 		{"not twice", value("subject", two, at(inventory.Entity{Name: "h", Host: "h"})), "h"},
-		{"no error that shows a place", value("error", "failed 0 peer=c1 | bad address"), "no response"},
+		{"no error that shows a place", value("error", "failed 0 peer=c1 | bad address"), "no connection"},
 		{"the most frequent error", value("error", refused+"failed 4 peer=c1 | no space left"), "refused"},
 		{"a certificate error outweighs it", value("error", refused+"failed 0 peer=c1 | has expired"), "expired"},
 		{"also that of the lead", value("error", refused+"failed 4 | has expired"), "expired"},
