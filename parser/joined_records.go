@@ -175,6 +175,7 @@ func newJoinedRecordReader(r io.Reader) io.Reader {
 // hasLateJoinedRecords reports whether a line has several records, although hasJoinedRecords did not see it.
 func (u *unwrapper) hasLateJoinedRecords(line []byte) bool {
 	const minBytes = 1 << 10 // few lines are longer, and splitting is slow
+	const maxBytes = 8 << 10 // enough for two records
 	isLikely := len(line) > minBytes && !bytes.HasSuffix(line, []byte(`"}`)) || bytes.HasSuffix(line, []byte("']"))
-	return isLikely && !event.IsJSONBytes(line) && u.splitJoinedRecords(line) != nil
+	return isLikely && !event.IsJSONBytes(line) && u.splitJoinedRecords(line[:min(len(line), maxBytes)]) != nil
 }
