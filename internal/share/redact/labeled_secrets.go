@@ -48,6 +48,7 @@ var (
 	// kubernetesVerbPattern matches what follows the quoted name of a Kubernetes Secret.
 	kubernetesVerbPattern = newLazyRegexp(`^\\*["'] (?:not found|already|is|does|deleted|created|in)\b`)
 	errorCodePattern      = newLazyRegexp(`^(?:` + errorPrefixes + `)_[A-Z_]+$`)
+	httpStatusPattern     = newLazyRegexp(`^[1-5]\d\d$`)
 	// leadingNumberPattern captures a number, whose digits may be in groups, that is not the start of a time or a word.
 	leadingNumberPattern = newLazyRegexp(
 		`^(\d{3}[ .-]\d{3}|\d\d[ -]\d\d[ -]?\d\d|\d{4}(?: \d{4})+|\d{3,})[.:-]?(?: |$)`)
@@ -109,6 +110,18 @@ func (l secretLabel) isTopic() bool {
 	return l.word == "secret" || l.word == "token" || l.word == "key"
 }
 
+// isOneTime reports whether the secret is a generated code, which has more digits than a status.
+func (l secretLabel) isOneTime() bool { return l.word == "otp" || l.word == "mfa" || l.word == "2fa" }
+
+// isPassword reports whether the secret can be any text.
+func (l secretLabel) isPassword() bool {
+	return strings.HasPrefix(l.word, "pass") || l.word == "phrase"
+}
+
+// isMention reports whether nothing but a blank ties the word to what follows, as in "submit mfa 401". Only a value
+// that looks like a secret makes such a word a label.
+func (l secretLabel) isMention() bool { return l.connector == "" && !l.isUsed() }
+
 func (l secretLabel) isUsed() bool { return usedPattern.get().MatchString(l.text) }
 
 // precedesCause reports whether the label ends an action that failed.
@@ -162,7 +175,8 @@ func (r *Redactor) findLabeledValue(label secretLabel, s string) (from, to int) 
 
 // isStatusOrCount reports whether the number with which clause starts is no secret.
 func (r *Redactor) isStatusOrCount(label secretLabel, number, clause string) bool {
-	isStatus := len(number) == len("401") && (label.precedesCause() || label.connector == ":" && r.isErrorText(clause))
+	isResult := label.precedesCause() || label.connector == ":" && r.isErrorText(clause)
+	isStatus := httpStatusPattern.get().MatchString(number) && (isResult || label.isMention() || label.isOneTime())
 	isCount := label.isTopic() && label.connector == "" && len(number) < minUnknownDigits
 	return isStatus || isCount || numberUnitPattern.get().MatchString(clause[len(number):])
 }
@@ -190,6 +204,8 @@ func (r *Redactor) cutUnquotedValue(label secretLabel, words []string) string {
 		return ""
 	case label.isTopic() && isBare, errorCodePattern.get().MatchString(first):
 		return ""
+	case !label.isPassword() && r.isAttribute(words[:n]):
+		return ""
 	case label.isTopic() && (goesOn || generic.Every(words[:n], r.isTechnical) || hasAnySuffix(first, "ed", "ble")):
 		return ""
 	case label.isUsed() && !r.isLoggedWord(first):
@@ -211,11 +227,21 @@ func (r *Redactor) cutCoined(label secretLabel, word string) string {
 
 	isMixed := len(word) > 4 && strings.ContainsAny(word, "0123456789") && strings.Trim(word, "0123456789.:-%") != ""
 	isKnown := r.isProse(word) || toolWords[word] || stateWords[word] || onlyAliases(r, word) ||
-		r.startsWithAlias(word) || label.isTopic() && (isScalar(word) || r.isTechnical(word))
+		r.startsWithAlias(word) || label.isTopic() && (isScalar(word) || r.isTechnical(word)) ||
+		label.isMention() && isScalar(word) && strings.Contains(word, ".")
 	if !isMixed && strings.Count(word, "-") < 2 || isKnown || label.isTopic() && label.connector == "" {
 		return ""
 	}
 	return word
+}
+
+// isAttribute reports whether words are a term and its own value, as in "version 1.6.8", "slot 2" and "type pkcs12".
+func (r *Redactor) isAttribute(words []string) bool {
+	if len(words) != 2 || !r.isLoggedWord(words[0]) {
+		return false
+	}
+	value := bareWord(words[1])
+	return strings.Contains(value, ".") || isTerm(value) || isDigits(value) && len(value) <= 2
 }
 
 // isPhraseWithArticle reports whether words, which follow label, are a passphrase such as "the quick brown fox". A
