@@ -35,11 +35,23 @@ func Group[T any, K comparable](list []T, key func(T) K) (groups [][]T) {
 	index := map[K]int{}
 	for _, element := range list {
 		k := key(element)
-		if _, isKnown := index[k]; !isKnown {
-			index[k] = len(groups)
+		i, isKnown := index[k]
+		if !isKnown {
+			i = len(groups)
+			index[k] = i
 			groups = append(groups, nil)
 		}
-		groups[index[k]] = append(groups[index[k]], element)
+		groups[i] = append(groups[i], element)
 	}
 	return groups
+}
+
+// Ensure returns the value for a key, which it first sets to a new zero value if there is none.
+func Ensure[K comparable, V any](m map[K]*V, key K) *V {
+	value := m[key]
+	if value == nil {
+		value = new(V)
+		m[key] = value
+	}
+	return value
 }

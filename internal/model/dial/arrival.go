@@ -1,11 +1,12 @@
 package dial
 
 import (
-	"cmp"
+	"hash/maphash"
 	"slices"
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/dialstep"
 )
@@ -19,13 +20,10 @@ type caller struct {
 	service, client string
 }
 
-// A callerSocket is a numbered caller and its socket, which is 0 for all its dials that no socket identifies.
-type callerSocket struct{ caller, socket uint64 }
-
 // failedArrivals maps each arrival at a host whose dial then failed there to the line about that failure. A host logs
 // no circuit IDs. The observations of each log must be in order.
 func failedArrivals(observations []*observation) map[*observation]*observation {
-	groups := groupByFailingCaller(observations)
+	groups := groupByCaller(observations)
 	failed := make(map[*observation]*observation, len(groups))
 	for _, lines := range groups {
 		pairPromptErrors(pairTimeouts(lines, failed), failed)
@@ -33,62 +31,31 @@ func failedArrivals(observations []*observation) map[*observation]*observation {
 	return failed
 }
 
-// groupByFailingCaller returns the lines of the hosts about each caller that has a failure. If an arrival and a failure
-// have the same socket, they are a group of their own. An application that embeds an SDK sends no socket.
-func groupByFailingCaller(observations []*observation) (groups [][]*observation) {
-	isFailure := func(o *observation) bool { return !o.ok && o.loggedBy == dialstep.Host && !o.folded }
-	if !slices.ContainsFunc(observations, isFailure) {
+// groupByCaller returns the lines of the hosts about each caller, or nil if none has a failure. If an arrival and a
+// failure have the same socket, they are a group of their own. An application that embeds an SDK sends no socket.
+func groupByCaller(observations []*observation) [][]*observation {
+	isAtHost := func(o *observation) bool { return o.loggedBy == dialstep.Host && !o.folded }
+	if !slices.ContainsFunc(observations, func(o *observation) bool { return !o.ok && isAtHost(o) }) {
 		return nil
 	}
 
-	sockets := socketsOf(observations)
-	hasArrived := make(map[callerSocket]bool, len(observations)/2) // has a key for each socket with a failure
-	for i, o := range observations {
-		if isFailure(o) {
-			hasArrived[sockets[i]] = false
-		}
-	}
-	for i, o := range observations {
-		if _, hasFailed := hasArrived[sockets[i]]; hasFailed && o.isArrival() {
-			hasArrived[sockets[i]] = true
-		}
-	}
+	// Names are slow to look up. A socket is a hash already, so its caller's can be added to it.
+	seed := maphash.MakeSeed()
+	callerOf := func(o *observation) uint64 { return maphash.Comparable(seed, caller{o.log, o.service, o.client}) }
 
-	numbers := make(map[callerSocket]int, len(hasArrived)) // of the groups, from 1
-	for i, o := range observations {
-		if !hasArrived[sockets[i]] {
-			sockets[i].socket = 0
-		}
-		if isFailure(o) && numbers[sockets[i]] == 0 {
-			groups = append(groups, nil)
-			numbers[sockets[i]] = len(groups)
-		}
+	const hasFailure, hasArrival = 1, 2
+	hosted := generic.Filter(observations, isAtHost)
+	sockets := make(map[uint64]int, len(hosted))
+	for _, o := range hosted {
+		sockets[callerOf(o)+o.socket] |= hasFailure << generic.Btoi(o.ok)
 	}
-	for i, o := range observations {
-		if n := numbers[sockets[i]]; n > 0 && o.loggedBy == dialstep.Host && !o.folded {
-			groups[n-1] = append(groups[n-1], o)
+	return generic.Group(hosted, func(o *observation) uint64 {
+		key := callerOf(o)
+		if sockets[key+o.socket] == hasFailure|hasArrival {
+			key += o.socket
 		}
-	}
-	return groups
-}
-
-// socketsOf returns the socket of each observation. Callers are numbered, because their names are slow to hash.
-func socketsOf(observations []*observation) []callerSocket {
-	numbers := map[caller]uint64{}
-	ofKind := map[*kind]uint64{} // if the service is the one that it logs
-	sockets := make([]callerSocket, len(observations))
-	for i, o := range observations {
-		n := ofKind[o.kind]
-		if c := (caller{o.log, o.service, o.client}); n == 0 || o.service != o.loggedService {
-			n = cmp.Or(numbers[c], uint64(len(numbers)+1))
-			numbers[c] = n
-			if o.service == o.loggedService {
-				ofKind[o.kind] = n
-			}
-		}
-		sockets[i] = callerSocket{n, o.socket}
-	}
-	return sockets
+		return key
+	})
 }
 
 // pairTimeouts adds to failed each arrival of one caller that a timeout follows by as long as Linux waits, and the

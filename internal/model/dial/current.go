@@ -5,6 +5,7 @@ import (
 	"sort"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/health"
@@ -89,11 +90,15 @@ func (n *Network) isWaking(o *observation) bool {
 // seriesOf converts some failed dials to the series in which package health looks for bursts.
 func (n *Network) seriesOf(failures []*observation) *health.Series {
 	type failureAt struct {
-		health.Failure
+		*observation
 		at time.Time
 	}
 
-	var all []failureAt
+	size := 0
+	for _, o := range failures {
+		size += 1 + len(o.repeats)
+	}
+	all := make([]failureAt, 0, size)
 	series := &health.Series{
 		Source: health.Requests, End: event.Later(n.around.End, n.lastLine), OneUser: true,
 		Successes: n.Successes,
@@ -101,24 +106,21 @@ func (n *Network) seriesOf(failures []*observation) *health.Series {
 	for _, o := range failures {
 		series.OneUser = series.OneUser && o.log == failures[0].log && o.loggedBy != dialstep.Controller &&
 			o.clientKey == failures[0].clientKey
-		if o.firstTime().IsZero() {
-			continue
-		}
-		for _, at := range o.appendTimes(nil, o.firstTime()) {
-			all = append(all, failureAt{health.Failure{Service: o.service, Error: o.reason}, at})
+		if first := o.firstTime(); !first.IsZero() {
+			all = append(all, failureAt{o, first})
+			for _, after := range o.repeats {
+				all = append(all, failureAt{o, first.Add(after)})
+			}
 		}
 	}
 
 	slices.SortFunc(all, func(a, b failureAt) int { return a.at.Compare(b.at) })
-	for _, f := range all {
-		series.Attempts = append(series.Attempts, f.at)
-	}
-	series.Attempts = health.AttemptsAt(series.Attempts)
+	series.Attempts = health.AttemptsAt(generic.Map(all, func(f failureAt) time.Time { return f.at }))
 
 	series.Sample = func(o health.Outage) (sample []health.Failure) {
 		i := sort.Search(len(all), func(i int) bool { return !all[i].at.Before(o.From) })
 		for ; i < len(all) && !all[i].at.After(o.Last); i++ {
-			sample = append(sample, all[i].Failure)
+			sample = append(sample, health.Failure{Service: all[i].service, Error: all[i].reason})
 		}
 		return sample
 	}

@@ -35,11 +35,14 @@ func (n *Network) countFailures() (all runningCount, byWord map[string]runningCo
 		groups[o.reason] = append(groups[o.reason], o)
 	}
 
-	byWord = map[string]runningCount{}
+	all, byWord = newRunningCount(failures), map[string]runningCount{}
 	for word, group := range groups {
-		byWord[word] = newRunningCount(group)
+		byWord[word] = all
+		if !slices.Equal(group, failures) {
+			byWord[word] = newRunningCount(group)
+		}
 	}
-	return newRunningCount(failures), byWord
+	return all, byWord
 }
 
 // A runningCount counts the failed dials of any period in logarithmic time. When thousands of services fail at once,

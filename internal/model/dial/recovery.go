@@ -6,6 +6,7 @@ import (
 	"sort"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -284,12 +285,13 @@ func (o *observation) route() route {
 
 // successesOn returns the times, in order, at which the dials on a route succeeded.
 func (n *Network) successesOn(r route) []time.Time {
-	times, known := n.successes[r]
-	if !known {
-		dials := slices.DeleteFunc(slices.Clone(n.outcomes(r.service)),
-			func(o *observation) bool { return r.client != "" && o.clientKey != r.client })
-		times = timesOf(dials, true)
-		n.successes[r] = times
+	ofAll := route{service: r.service}
+	if _, known := n.successes[ofAll]; !known {
+		outcomes := n.outcomes(r.service)
+		for _, dials := range generic.Group(outcomes, func(o *observation) string { return o.clientKey }) {
+			n.successes[route{service: r.service, client: dials[0].clientKey}] = timesOf(dials, true)
+		}
+		n.successes[ofAll] = timesOf(outcomes, true)
 	}
-	return times
+	return n.successes[r]
 }

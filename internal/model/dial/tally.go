@@ -170,14 +170,18 @@ func (n *Network) HostSuccesses(node, service string, end time.Time) (times []ti
 		if !l.steps[dialstep.Host] || l.node.Name != node {
 			continue
 		}
-		for _, o := range l.observations {
-			if o.loggedBy == dialstep.Host && o.loggedService == service && !o.time.IsZero() {
-				all = append(all, o)
-				logged = logged || o.ok
+		if l.hosted == nil {
+			l.hosted = map[string][]*observation{}
+			for _, o := range l.observations {
+				if o.isArrival() && !o.time.IsZero() {
+					l.hosted[o.loggedService] = append(l.hosted[o.loggedService], o)
+				}
 			}
 		}
+		all = append(all, l.hosted[service]...)
 	}
 
+	logged = len(all) > 0
 	all = slices.DeleteFunc(all, func(o *observation) bool { return o.superseded || o.firstTime().After(end) })
 	return timesOf(all, true), logged
 }
