@@ -2,10 +2,10 @@ package record
 
 import (
 	"encoding/binary"
-	"slices"
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 )
@@ -82,11 +82,13 @@ func (s *Store) seriesOf(l *Log, line []*event.Match) *series {
 			continue
 		}
 
-		of := &series{message: msg, number: uint32(len(l.series)), role: s.roleOf(line), model: cloneLine(line, "")}
+		of := &series{message: msg, number: uint32(len(l.series)), role: s.roleOf(line)}
 		of.routine = of.role <= success || of.role == networkState && line[0].Capture(capture.State) == "up"
-		for _, m := range of.model {
-			m.Captures = slices.DeleteFunc(m.Captures, func(c event.Field) bool { return !s.inKey(m, c.Key, level) })
-		}
+		of.model = cloneLine(generic.Map(line, func(m *event.Match) *event.Match {
+			subject := *m
+			subject.Captures = generic.Filter(m.Captures, func(c event.Field) bool { return s.inKey(m, c.Key, level) })
+			return &subject
+		}), "")
 
 		l.byKey[string(key)] = of
 		l.series = append(l.series, of)
