@@ -90,6 +90,9 @@ func (u *unwrapper) findPayloadField(line []byte) int {
 		if isRecord && !relayed && !isShipperLineField(field.key) {
 			continue
 		}
+		if _, n, _, _ := u.classifier.parseTimestamp(field.value); n == len(field.value) {
+			continue // it differs in every line, which defeats recentKind
+		}
 
 		env.text = field.unquote(env.text[:0])
 		kind := u.recentKind(env.text)

@@ -46,6 +46,7 @@ func (r *roster) findPeriods(mb *member, times []time.Time) {
 	}
 	slices.SortFunc(times, time.Time.Compare)
 
+	mb.periods = slices.Grow(mb.periods, len(mb.ownPeriods()))
 	for _, at := range slices.CompactFunc(times, time.Time.Equal) {
 		p := r.stateAt(mb, at)
 		p.From = at

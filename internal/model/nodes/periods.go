@@ -21,6 +21,7 @@ func (s *Set) FindPeriods() {
 		if n.isOnlyMentioned() {
 			continue
 		}
+		n.Periods = slices.Grow(n.Periods, len(n.Lifetimes)+1)
 		for i := range n.Lifetimes {
 			n.addPeriodsOf(i)
 		}

@@ -23,7 +23,7 @@ import (
 // already be known. served returns the times, in order, at which a node logged a successful dial.
 func SetRecords(set *nodes.Set, served func(node string) []time.Time) {
 	for _, n := range set.Nodes {
-		var signs []subject.Sign
+		signs := make([]subject.Sign, 0, len(n.Lifetimes))
 		work := workOf{n, sync.OnceValue(func() []time.Time { return served(n.Name) })}
 		for _, l := range n.Lifetimes {
 			if start, ok := work.signOfStart(l); ok {
@@ -95,8 +95,8 @@ func (n workOf) signOfStart(l *process.Lifetime) (subject.Sign, bool) {
 	if loop := l.OpenLoop(); isLostSince && loop != nil && loop.Line != nil && l.Ran() >= process.AssumeStartedAfter {
 		sign.Condition = subject.Working
 	}
-	justBefore := n.MatchesBetween(l.From().Add(-event.Related), l.From())
-	if l == n.LastLifetime() && slices.ContainsFunc(justBefore, continuesPodLoop) {
+	if l == n.LastLifetime() &&
+		slices.ContainsFunc(n.MatchesBetween(l.From().Add(-event.Related), l.From()), continuesPodLoop) {
 		sign.Condition = subject.Failing
 	}
 

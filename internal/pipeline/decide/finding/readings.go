@@ -36,6 +36,11 @@ func (s *Scope) Read(lines ...*event.Match) []*rules.Reading {
 	out := make([]*rules.Reading, len(lines))
 	var unread []int
 	for i, m := range lines {
+		if i > 0 && m == lines[i-1] { // lines whose text was dropped share that of another
+			out[i] = out[i-1]
+			continue
+		}
+
 		out[i] = s.readings[keyOf(m)]
 		if out[i] == nil {
 			out[i] = &rules.Reading{}

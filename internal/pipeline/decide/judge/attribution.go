@@ -13,7 +13,7 @@ import (
 // of the same signatures from the same time. A rule that only describes a symptom accounts for no lines, so that a
 // signature can still name the cause.
 type attribution struct {
-	lines   map[event.Position]*finding.Judged
+	lines   *event.LineMap[*finding.Judged]
 	similar map[similarityKey][]*finding.Judged
 }
 
@@ -24,14 +24,14 @@ const anyNode = ""
 
 // newAttribution returns the attribution for the diagnosis rules in found.
 func newAttribution(found []*finding.Judged) attribution {
-	a := attribution{map[event.Position]*finding.Judged{}, map[similarityKey][]*finding.Judged{}}
+	a := attribution{&event.LineMap[*finding.Judged]{}, map[similarityKey][]*finding.Judged{}}
 	for _, c := range found {
 		if c.Symptom {
 			continue
 		}
 
 		for _, m := range slices.Concat(c.Lines, c.Supporting) {
-			a.lines[m.Position()] = c
+			*a.lines.At(m.Position()) = c
 		}
 		for _, m := range c.AllLines() {
 			a.add(similarityKey{m.Signature, m.Node}, c)
@@ -67,7 +67,7 @@ func (a attribution) explains(sig *rules.Signature, m *event.Match, depth int) b
 		return covers(c) && diagnosis.AnyOverlaps(c.Occurrences, m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby))
 	}
 
-	if c := a.lines[m.Position()]; c != nil && covers(c) {
+	if c := *a.lines.At(m.Position()); c != nil && covers(c) {
 		return true
 	}
 	return slices.ContainsFunc(a.similar[similarityKey{m.Signature, m.Node}], during) ||

@@ -41,7 +41,7 @@ func (n *network) routesOf(g *group) []*route {
 	isDuring := func(m *event.Match) bool { return g.start.Sub(m.LastAt) <= together && m.At.Sub(g.last) <= together }
 	var lines []*event.Match
 	for _, f := range g.Members {
-		lines = slices.Concat(lines, f.Lines, generic.Filter(f.Of.Supporting, isDuring))
+		lines = append(append(lines, f.Lines...), generic.Filter(f.Of.Supporting, isDuring)...)
 	}
 
 	edges := n.attemptsAmong(lines)
@@ -57,12 +57,11 @@ func (n *network) routesOf(g *group) []*route {
 // attemptsAmong returns an edge for each of some lines that is a failed attempt to connect, whichever signature has it.
 func (n *network) attemptsAmong(lines []*event.Match) []finding.Edge {
 	var attempts []*event.Match
-	seen := map[event.Position]bool{}
+	var seen event.LineSet
 	for _, m := range lines {
-		if n.readings[m] == nil || seen[m.Position()] {
+		if n.readings[m] == nil || !seen.Add(m.Position()) {
 			continue
 		}
-		seen[m.Position()] = true
 		if attempt := n.asAttempt(m); attempt != nil {
 			attempts = append(attempts, attempt)
 		}

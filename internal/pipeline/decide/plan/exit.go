@@ -116,13 +116,13 @@ func (d *draft) hasCrashLine(node diagnosis.Node) bool {
 		return false
 	}
 
-	reports := map[event.Position]bool{}
+	var reports event.LineSet
 	for _, run := range n.Lifetimes {
 		if first := run.CrashLine(); first != nil {
-			reports[first.Position()] = true
-			reports[run.Ended().Line.Position()] = true
+			reports.Add(first.Position())
+			reports.Add(run.Ended().Line.Position())
 		}
 	}
 
-	return slices.ContainsFunc(d.Finding.AllLines(), func(m *event.Match) bool { return reports[m.Position()] })
+	return slices.ContainsFunc(d.Finding.AllLines(), func(m *event.Match) bool { return reports.Has(m.Position()) })
 }
