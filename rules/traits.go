@@ -11,6 +11,9 @@ type usage struct {
 	inStep   bool     // a diagnosis requires them
 	timed    bool     // their times end or excuse a failure
 	subjects []string // the captures by which they are compared with other lines
+
+	awaitedBy []string // the signatures whose lines are harmless or not, depending on a later one of these
+	awaitedAs []string // the captures by which only those compare them
 }
 
 // IsOnlyCounted reports whether no decision depends on when the lines of a signature were logged. A finding may still
@@ -37,7 +40,16 @@ func (s *Set) IsSuccess(signature string) bool { return s.usages()[signature].ti
 
 // IsSubject reports whether a capture of a signature identifies what failed or recovered.
 func (s *Set) IsSubject(signature, capture string) bool {
-	return slices.Contains(s.usages()[signature].subjects, capture)
+	u := s.usages()[signature]
+	return slices.Contains(u.subjects, capture) || slices.Contains(u.awaitedAs, capture)
+}
+
+// AwaitedBy returns the signatures after whose lines a subject of another signature matters, or nil if it always does.
+func (s *Set) AwaitedBy(signature, capture string) []string {
+	if u := s.usages()[signature]; !slices.Contains(u.subjects, capture) {
+		return u.awaitedBy
+	}
+	return nil
 }
 
 // Successes returns the signatures whose lines end a failure of sig.
@@ -61,11 +73,14 @@ func (s *Set) IsFollowedBySuccess(sig *Signature) bool {
 
 func (s *Set) findUsages() map[string]usage {
 	all := map[string]usage{}
+	union := func(a, b []string) []string { return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b)))) }
 	add := func(more usage, lists ...[]string) {
 		for _, id := range slices.Concat(lists...) {
 			u := all[id]
-			subjects := slices.Compact(slices.Sorted(slices.Values(slices.Concat(u.subjects, more.subjects))))
-			all[id] = usage{u.inStep || more.inStep, u.timed || more.timed, subjects}
+			all[id] = usage{
+				u.inStep || more.inStep, u.timed || more.timed, union(u.subjects, more.subjects),
+				union(u.awaitedBy, more.awaitedBy), union(u.awaitedAs, more.awaitedAs),
+			}
 		}
 	}
 
@@ -87,17 +102,19 @@ func (s *Set) findUsages() map[string]usage {
 	}
 
 	for _, sig := range s.Signatures {
-		var subjects, others []string
+		var subjects, others, later []string
 		if r := s.RetrySettings(sig); r != nil {
 			subjects, others = r.Subject, r.Success
 		}
 		for _, c := range s.HarmlessConditions(sig) {
 			subjects = slices.Concat(subjects, c.Same)
-			others = slices.Concat(others, c.Then, c.After, c.Without)
+			others = slices.Concat(others, c.After)
+			later = slices.Concat(later, c.Then, c.Without)
 		}
-		if len(subjects)+len(others) > 0 {
+		if len(subjects)+len(others)+len(later) > 0 {
 			add(usage{subjects: subjects}, []string{sig.ID})
 			add(usage{timed: true, subjects: subjects}, others, s.Successes(sig))
+			add(usage{timed: true, awaitedBy: []string{sig.ID}, awaitedAs: subjects}, later)
 		}
 	}
 	return all

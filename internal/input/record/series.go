@@ -68,7 +68,7 @@ func (s *Store) seriesOf(l *Log, line []*event.Match) *series {
 	}
 
 	for ; ; level++ {
-		key, signatures := s.seriesKey(line, level)
+		key, signatures := s.seriesKey(l, line, level)
 		if of := l.byKey[string(key)]; of != nil {
 			return of
 		}
@@ -86,10 +86,14 @@ func (s *Store) seriesOf(l *Log, line []*event.Match) *series {
 		of.routine = of.role <= success || of.role == networkState && line[0].Capture(capture.State) == "up"
 		of.model = cloneLine(generic.Map(line, func(m *event.Match) *event.Match {
 			subject := *m
-			subject.Captures = generic.Filter(m.Captures, func(c event.Field) bool { return s.inKey(m, c.Key, level) })
+			isInKey := func(c event.Field) bool { return s.inKey(l, m, c.Key, level) }
+			subject.Captures = generic.Filter(m.Captures, isInKey)
 			return &subject
 		}), "")
 
+		for _, m := range line {
+			l.signatures[m.Signature] = true
+		}
 		l.byKey[string(key)] = of
 		l.series = append(l.series, of)
 		msg.series++
@@ -99,7 +103,7 @@ func (s *Store) seriesOf(l *Log, line []*event.Match) *series {
 }
 
 // seriesKey returns the key of a line's series, and the part of it that names the message.
-func (s *Store) seriesKey(line []*event.Match, level detail) (key, signatures []byte) {
+func (s *Store) seriesKey(l *Log, line []*event.Match, level detail) (key, signatures []byte) {
 	key = s.keyBuf[:0]
 	for _, m := range line {
 		key = append(append(key, m.Signature...), 0)
@@ -114,7 +118,7 @@ func (s *Store) seriesKey(line []*event.Match, level detail) (key, signatures []
 		traced := IsTraced(m)
 		for i := range m.Captures {
 			switch c := &m.Captures[i]; {
-			case traced && !inTracedKey(c.Key, level), !traced && !s.inKey(m, c.Key, level):
+			case traced && !inTracedKey(c.Key, level), !traced && !s.inKey(l, m, c.Key, level):
 			case c.Key == capture.Error:
 				key = appendInnermost(append(key, 0), c.Value)
 			default:

@@ -163,3 +163,29 @@ func TestStore_SecondRuleForADialIsOnlyCounted(t *testing.T) {
 type onlyCounted struct{ defaultTraits }
 
 func (onlyCounted) IsOnlyCounted(string) bool { return true }
+
+// awaitedCircuits says that a line "attempt" looks for a later line "gave-up" with its circuit.
+type awaitedCircuits struct{ defaultTraits }
+
+func (awaitedCircuits) IsSubject(_, key string) bool { return key == "circuitId" }
+
+func (awaitedCircuits) AwaitedBy(signature, _ string) []string {
+	return map[string][]string{"gave-up": {"attempt"}}[signature]
+}
+
+func TestStore_CircuitDividesSeriesOnlyWhereItIsAwaited(t *testing.T) {
+	l := &testLog{Store: New(awaitedCircuits{}, BatchBudget)}
+	for i := range 100 {
+		l.add(time.Duration(i)*time.Minute, "gave-up", "", "circuitId", strconv.Itoa(i))
+	}
+	if n := l.Usage().Series; n != 1 {
+		t.Errorf("%d series before any attempt, want 1", n)
+	}
+
+	l.add(2*time.Hour, "attempt", "", "circuitId", "a")
+	l.add(2*time.Hour, "gave-up", "", "circuitId", "a")
+	l.add(2*time.Hour, "gave-up", "", "circuitId", "b")
+	if n := l.Usage().Series; n != 4 {
+		t.Errorf("%d series after an attempt, want 4", n)
+	}
+}
