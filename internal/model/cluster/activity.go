@@ -3,6 +3,7 @@ package cluster
 import (
 	"iter"
 	"slices"
+	"sort"
 	"time"
 
 	"zlog/internal/data/event"
@@ -28,22 +29,26 @@ func (h Handshake) Joins(a, b string) bool {
 // Handshakes yields the connections that were opened after a time. Both ends log that a peer connected, but only the
 // one that was dialed also logs that it accepted the peer.
 func (raft *Raft) Handshakes(after time.Time) iter.Seq[Handshake] {
-	return func(yield func(Handshake) bool) {
-		for _, m := range raft.contactsAfter(after) {
-			if m.Effect != effect.PeerConnected || m.InShutdown {
-				continue
-			}
+	all := raft.handshakes()
+	return slices.Values(all[sort.Search(len(all), func(i int) bool { return all[i].Line.At.After(after) }):])
+}
 
-			h := Handshake{From: m.Node, To: raft.peerName(m), Line: m}
-			accepted, dropped := raft.fateOfConnection(m)
-			if accepted {
-				h.From, h.To = h.To, h.From
-			}
-			if !dropped && !yield(h) {
-				return
-			}
+func (raft *Raft) findHandshakes() (all []Handshake) {
+	for _, m := range raft.PeerContacts {
+		if m.Effect != effect.PeerConnected || m.InShutdown {
+			continue
+		}
+
+		h := Handshake{From: m.Node, To: raft.peerName(m), Line: m}
+		accepted, dropped := raft.fateOfConnection(m)
+		if accepted {
+			h.From, h.To = h.To, h.From
+		}
+		if !dropped {
+			all = append(all, h)
 		}
 	}
+	return all
 }
 
 // fateOfConnection reports whether the writer of a line about a new peer was dialed, and whether it lost that peer

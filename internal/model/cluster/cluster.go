@@ -56,6 +56,7 @@ type Raft struct {
 	controllers     func() []*nodes.Node    // nodes.Set.Controllers, computed once
 	setups          func() []setupLog       // findSetupLogs, computed once
 	bootstraps      func() []*event.Match   // findBootstraps, computed once
+	handshakes      func() []Handshake      // findHandshakes, computed once
 }
 
 // memberState is what Raft's lines show about one node.
@@ -107,6 +108,7 @@ func newRaft(set *nodes.Set, commandNames []string) *Raft {
 	}
 	raft.controllers = sync.OnceValue(raft.set.Controllers)
 	raft.setups = sync.OnceValue(raft.findSetupLogs)
+	raft.handshakes = sync.OnceValue(raft.findHandshakes)
 	raft.bootstraps = sync.OnceValue(raft.findBootstraps)
 
 	for _, m := range set.Significant {
