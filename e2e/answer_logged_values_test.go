@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"fmt"
 	"testing"
 
 	"zlog/e2e/zlogtest"
@@ -17,6 +18,7 @@ func TestAnswer_UsesWhatTheInputStates(t *testing.T) {
 		journal  = "Jul 19 05:41:10 pi "
 		skipped  = "(7)[        0.045]   DEBUG ziti-edge-tunnel:ziti-edge-tunnel.c:412 load_identities() " +
 			"skipping file in config dir as it's not the proper type. type: 3. file: till.json\n"
+		frame      = "  File \"/env/openziti/zitilib.py\", line 253, in check_error\n    raise OSError(err, msg)\n"
 		noDatabase = "error starting transaction: dial tcp 192.0.2.4:5432: connect: connection refused"
 	)
 	zrokError := func(clock, msg string) string {
@@ -65,6 +67,10 @@ func TestAnswer_UsesWhatTheInputStates(t *testing.T) {
 			"Correct that path", "kubectl"},
 		"policies that the quickstart cannot create": {
 			"ERROR: failed to create access control policies after retries\n", "access-control.init", "down -v"},
+		"a Python error without a code": {frame + "OSError: [Errno 0] Success\n", "Python SDK", ""},
+		"that of another library":       {"OSError: [Errno 0] Success\n", "without an error code", "Python SDK"},
+		"a Python error with a reason": {
+			frame + "Exception: (-18, 'service not available')\n", "Service is not available", "Python"},
 		"an identity that is a link":     {skipped, "symbolic link.*till.json", ""},
 		"a link, and later its file":     {skipped + loaded("500.000", "till.json"), "Resolved.*symbolic link", ""},
 		"a link, and later another file": {skipped + loaded("500.000", "shop.json"), "symbolic link", "Resolved"},
@@ -97,4 +103,74 @@ func TestStatements_RouterDropsController(t *testing.T) {
 		{"they fail on another controller", draftLogs{"hub": hub, "east": other, "er1": router}, "", "stopped dialing"},
 		{"nothing fails", draftLogs{"hub": hub, "er1": router}, "", "stopped dialing"},
 	})
+}
+
+func TestStatements_ScanAccountsOnlyForItsOwnRejections(t *testing.T) {
+	t.Parallel()
+	fails := func(log draftLog, from, to, interval int, host, err string) draftLog {
+		return log.every(from, to, interval, "error", "handshake failed", "remote", host+":4000", "error", err)
+	}
+	const rejected = "remote error: tls: bad certificate"
+	clients := func(log draftLog, from, count int) draftLog {
+		for i := range count {
+			log = fails(log, from+i, from+i+1, 1, fmt.Sprint("192.0.2.", i), rejected)
+		}
+		return log
+	}
+	scan := func(log draftLog) draftLog {
+		log = fails(log, sevenAM, sevenAM+240, 7, "198.51.100.9", rejected)
+		return fails(log, sevenAM+3, sevenAM+243, 7, "198.51.100.9", "tls: unsupported SSLv2 handshake received")
+	}
+	router := draftLog{}.routerStarts(sixAM, "er1")
+	running := router.idle(sixAM, eightAM)
+
+	const alarm = "reject(ing|ed) the server certificate"
+	checkRefutations(t, []refutation{
+		{"one client before a scan", draftLogs{"er1": scan(clients(running, sevenAM-120, 1))}, "", alarm},
+		{"three before it", draftLogs{"er1": scan(clients(running, sevenAM-120, 3))}, "", alarm},
+		{"many before it", draftLogs{"er1": scan(clients(running, sevenAM-120, 25))}, alarm, ""},
+		{"many during it", draftLogs{"er1": clients(scan(running), sevenAM+60, 25)}, alarm, ""},
+		{"many as the log ends", draftLogs{"er1": clients(router, sevenAM, 25)}, alarm, ""},
+		{"many as the log ends, long after a scan", draftLogs{"er1": clients(scan(router), tenAM, 25)}, alarm, ""},
+	})
+}
+
+func TestStatements_ServiceBusReconnections(t *testing.T) {
+	t.Parallel()
+	reconnect := func(handlers, interval int) draftLogs {
+		log := draftLog{}.controllerStarts(sixAM, "hub")
+		for i := range handlers {
+			log = log.every(sevenAM+i, eightAM, interval, "info", "Need to attempt reconnect to service bus").
+				every(sevenAM+i, eightAM, interval, "info", fmt.Sprint("connected to service bus queue: q", i))
+		}
+		return draftLogs{"hub": log}
+	}
+	checkRefutations(t, []refutation{
+		{"one handler cannot send", reconnect(1, 45), "cannot send events to Service Bus", ""},
+		{"many handlers are idle", reconnect(12, 610), "No problems", "cannot send"},
+	})
+}
+
+func TestStatements_PortIsFreeAgain(t *testing.T) {
+	t.Parallel()
+	loop := draftLog{}.every(sevenAM, sevenAM+120, 10, "info", "starting ziti router", "routerId", "er1").
+		every(sevenAM+1, sevenAM+120, 10, "fatal", "error listening [edge] (listen tcp 0.0.0.0:3022: bind: address already in use)")
+	checkRefutations(t, []refutation{
+		{"it has run for minutes", draftLogs{"er1": loop.routerStarts(sevenAM+120, "er1").idle(sevenAM+300, sevenAM+301)},
+			`Retry what failed before you change anything|resolved ·|· resolved`, ""},
+		{"it still exits", draftLogs{"er1": loop}, "Find the process", "Retry what failed"},
+	})
+}
+
+func TestDial_NoDialFromClient(t *testing.T) {
+	t.Parallel()
+	// The host logs dials from anna.
+	const host = "gw: 07:00 tunneler-starts gw er1, 07:00:10 hosts wiki, 08:00..09:00 dial-arrives wiki"
+	for client, want := range map[string]bool{"ben": true, "anna": false} {
+		logs := writeEntries(t, fmt.Sprintf("%s; %[2]s: 07:00 tunneler-starts %[2]s er1, 07:00:05 intercepts wiki", host, client))
+		_, out, _ := zlogtest.Run(t, "", "dial", "wiki", "--node", client, logs)
+		if zlogtest.Matches("None of these logs has a dial from it", zlogtest.Unwrap(out)) != want {
+			t.Errorf("%s:\n%s", client, out)
+		}
+	}
 }

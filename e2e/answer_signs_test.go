@@ -44,7 +44,7 @@ func TestSigns(t *testing.T) {
 			"has no terminators", "removal"},
 
 		"a tunneler that may be the host stops": {failingWiki + stoppedHost,
-			`a tunneler was stopped \(gw\).*1\. Check.*On gw, start the tunneler`, "probably"},
+			`a tunneler was stopped \(gw\).*1\. Check.*start ziti-edge-tunnel`, "probably|tunnel.*start ziti-edge.*start ziti-edge"},
 		"it starts again in time": {failingWiki + stoppedHost + ", 08:59:40 tunneler-starts gw er1",
 			"has no terminators", "was stopped"},
 		"it hosts another service": {
@@ -237,8 +237,13 @@ func TestSigns_PlanEndsAfterLikelyRepair(t *testing.T) {
 	zlogtest.CheckText(t, answer(tied),
 		`1\. On ctrl1, start.*3\. [^.]*confirm.*4\. If that has not helped`, "another member")
 	zlogtest.CheckText(t, answer(tied, "--verbose"), `If so, stop here.*4\. On another member.*confirm`, "")
-	zlogtest.CheckText(t, answer(failingWiki+removal+stops), `1\. On gw, start.*create a Bind policy`, "has not helped")
-	zlogtest.CheckText(t, answer(failingWiki+stops), `1\. Check who may host.*On gw, start`, "has not helped")
+	zlogtest.CheckText(t, answer(failingWiki+removal+stops), `1\. On gw, start.*2\. Confirm.*has not helped`, "stop here")
+	zlogtest.CheckText(t, answer(failingWiki+removal+stops, "--verbose"), `If so, stop here.*create a Bind policy`, "")
+	zlogtest.CheckText(t, answer(failingWiki+stops), `1\. Check who may host.*start the process`, "has not helped")
+
+	const lostName = "er1: 07:00 router-starts er1, 07:00:01 router-reaches ctrl1, " +
+		"09:00..09:20/30s router-dials ctrl1 dial_tcp:_lookup_ctrl1_on_127.0.0.11:53:_no_such_host"
+	zlogtest.CheckText(t, answer(lostName), `container ctrl1 is stopped.*2\. Confirm.*3\. If that has not helped`, "stop here")
 }
 
 func TestTimeline_AroundListsNewMessages(t *testing.T) {

@@ -328,20 +328,18 @@ func TestReasoning_RouterThatRestartsIntoAnOutage(t *testing.T) {
 
 func startsRouter(s diagnosis.Step) bool { return strings.Contains(s.Command, "start ziti-router") }
 
-func TestReasoning_OnlineRouterLeavesThePolicy(t *testing.T) {
+// The service may depend on a router whose log is missing.
+func TestReasoning_OneOnlineRouterRulesOutNoOther(t *testing.T) {
 	t.Parallel()
-	messages := readRowFile[string](t, "messages")
-	for last, isPolicy := range map[string]bool{"09:30 router-runs": true, "08:30 router-runs": false} {
-		f := rowFixture{Logs: map[string][]string{
-			"anna": {"07:00 tunneler-starts anna er2", "07:00 intercepts wiki", "09:01..09:20 router-unavailable wiki"},
-			"db1":  {"07:00 tunneler-starts db1 er2", "07:00 hosts wiki", "08:00..08:10 dial-arrives wiki"},
-			"er2":  {"07:00 router-starts er2", last},
-		}}
-		d := firstFinding(t, f.files(t, messages))
-		if slices.ContainsFunc(d.Remediation, startsRouter) == isPolicy ||
-			strings.Contains(d.Summary, "er2, was still online") != isPolicy {
-			t.Errorf("er2 ends with %q: %s\n%s\n%+v", last, d.Headline, d.Summary, d.Remediation)
-		}
+	f := rowFixture{Logs: map[string][]string{
+		"anna": {"07:00 tunneler-starts anna er2", "07:00 intercepts wiki", "09:01..09:20 router-unavailable wiki"},
+		"db1":  {"07:00 tunneler-starts db1 er2", "07:00 hosts wiki", "08:00..08:10 dial-arrives wiki"},
+		"er2":  {"07:00 router-starts er2", "09:30 router-runs"},
+	}}
+	d := firstFinding(t, f.files(t, readRowFile[string](t, "messages")))
+	isUnconditional := func(s diagnosis.Step) bool { return startsRouter(s) && s.Case == "" }
+	if !slices.ContainsFunc(d.Remediation, startsRouter) || slices.ContainsFunc(d.Remediation, isUnconditional) {
+		t.Errorf("%s\n%s\n%+v", d.Headline, d.Summary, d.Remediation)
 	}
 }
 

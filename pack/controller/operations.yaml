@@ -139,6 +139,18 @@ signatures:
       match:
         - '{"eventCount":2,"level":"warning","msg":"3 event records were queried and only 2 events were loaded","queriedCount":3,"time":"2026-11-22T19:35:05.123Z"}'
 
+  - id: events-sender-reconnects
+    title: Controller lost its connection to Service Bus
+    category: controllers
+    severity: info
+    program: controller
+    texts:
+      - {text: Need to attempt reconnect to service bus, level: info} # controller/events/servicebus_logger.go, from 1.7.0
+    harmless-note: One is expected after Service Bus has closed an idle connection.
+    meaning: Sending an event failed with a connection error, which the controller does not log.
+    samples:
+      match: ['{"level":"info","msg":"Need to attempt reconnect to service bus","time":"2026-04-02T08:00:00.000Z"}']
+
   - id: event-refused-by-broker
     title: Service Bus repeatedly rejects a controller event
     category: controllers
@@ -673,3 +685,42 @@ signatures:
     meaning: >-
       A value that is not a number delays startup by ten seconds. The `invalid value` message is misleading, because the
       controller does use that value: `600` delays startup by ten minutes.
+
+diagnoses:
+  # A send that succeeds logs nothing. An idle connection closes after ten minutes, so each handler may reconnect that
+  # often. Only the `connected` message tells the handlers apart.
+  - id: events-not-sent-to-service-bus
+    title: Controller cannot send events to Service Bus
+    program: any
+    kind: fault
+    severity: error
+    retried: {}
+    summary: >-
+      {node} keeps reconnecting to Service Bus, as it does when sending an event fails with a connection error. Its
+      `connected` message involves no traffic. Events are dropped once the buffer is full.
+    resolved-summary: >-
+      {node} kept reconnecting to Service Bus, as it does when sending an event fails with a connection error.
+    remedy:
+      - check: Test the outbound connection to the `Endpoint` of the handler's `connectionString`.
+        command: '@test-port {namespace-host|the host in the connection string} 5671'
+        expect: a successful connection.
+        run-on: '{node}'
+      - case: the test fails
+        repair: Correct that `Endpoint`, or allow outbound connections to its port 5671.
+        risky: true
+      - case: otherwise
+        repair: Add this host to the network rules of the Service Bus namespace.
+        risky: true
+      - confirm: Confirm that new messages arrive in the queue or topic.
+    confirm:
+      - command: '@log-recent ziti-controller 1h | @search reconnect'
+        expect: a reconnect about once a minute
+    alternatives:
+      - cause: A firewall or proxy blocks port 5671, or the connection string names the wrong host.
+        check: test that port from the controller's host.
+    references: ["https://github.com/openziti/ziti/blob/main/controller/events/servicebus_logger.go"]
+    when:
+      - confidence: likely
+        steps:
+          - {see: events-sender-reconnects, at: node, as: lost, times: 8, in: 10m}
+          - {see: events-sender-created, at: node, bind: {destination: destination}, times: 8, in: 10m, within: {of: lost, from: 0s, to: 30m}}

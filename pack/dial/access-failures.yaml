@@ -498,8 +498,8 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      {dial.client|The client} has an intercept for {dial.service} but logged no dials to it, although other clients
-      reach it.
+      {dial.client|The client} has an intercept for {dial.service}, which other clients reach. None of these logs has a
+      dial from it, but a tunneler logs its own successful dials only at debug level.
     remedy:
       - check: Read the service's intercept config.
         command: ziti edge list service configs {dial.service|the service} -j

@@ -53,7 +53,7 @@ diagnoses:
     severity: error
     summary: >-
       The tunneler {dial.host|on the hosting side}, which hosts {dial.services}, was stopped at
-      {dial.stopped|an unknown time} and has logged no restart. {dial.whom}
+      {dial.stopped|an unknown time}. {dial.whom}
     resolved-summary: >-
       The tunneler {dial.host|on the hosting side}, which hosts {dial.services}, was stopped at {dial.stopped|an
       unknown time}. Dials failed until the service was hosted again.
@@ -438,7 +438,7 @@ diagnoses:
     severity: error
     summary: >-
       Router {dial.egress|on the hosting side}, through which {dial.service} is hosted, was stopped at {dial.stopped|an
-      unknown time} and has logged no restart. {dial.whom}
+      unknown time}. {dial.whom}
     resolved-summary: >-
       Router {dial.egress|on the hosting side} was stopped at {dial.stopped|an unknown time}. Dials to {dial.services}
       failed.

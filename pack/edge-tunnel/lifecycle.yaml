@@ -420,7 +420,7 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      The tunneler found {wait.file|its identity file}, but logged neither that it loaded nor an error. Without an
+      The tunneler found {wait.file|its identity file}, but did not log that it loaded. Without an
       identity, a tunneler cannot dial or host services.
     resolved-summary: The tunneler found its identity file, but could not dial or host services until it had loaded it.
     remedy:
@@ -487,7 +487,7 @@ diagnoses:
       - name: identity known from an earlier run
         confidence: likely
         summary: >-
-          The tunneler found {found.name|its identity file}, but logged neither that it loaded nor an error. Without an
+          The tunneler found {found.name|its identity file}, but did not log that it loaded. Without an
           identity, a tunneler cannot dial or host services.
         blame: [node]
         steps:
@@ -497,7 +497,7 @@ diagnoses:
       - name: stopped without having loaded it
         confidence: likely
         summary: >-
-          The tunneler found {found.name|its identity file}, but logged neither that it loaded nor an error. Without an
+          The tunneler found {found.name|its identity file}, but did not log that it loaded. Without an
           identity, a tunneler cannot dial or host services.
         blame: [node]
         steps:

@@ -359,3 +359,53 @@ signatures:
         run-on: the device
         warning: all connections through this tunneler are dropped, including those to services that it hosts.
       - confirm: Confirm that an intercepted service is reachable from the device.
+
+  - id: python-sdk-frame
+    title: Traceback passes through OpenZiti's Python SDK
+    category: clients
+    severity: info
+    finding: false
+    texts: # ziti-sdk-py/src/openziti/zitilib.py
+      - {text: 'File "%szitilib.py", line %d, in check_error', level: info}
+    meaning: A call to the C SDK failed. The last line of the traceback has its error.
+    samples:
+      match: ['  File "/srv/env/lib/python3.12/site-packages/openziti/zitilib.py", line 253, in check_error']
+      no-match: ['  File "/srv/env/lib/python3.12/site-packages/other/lib.py", line 253, in check_error']
+
+  - id: python-error-without-code
+    title: Python application failed without an error code
+    category: clients
+    severity: error
+    texts: ['OSError: [Errno 0] %s'] # Python
+    meaning: A library reported a failure, but set no error code. The last frame of the traceback names that library.
+    steps:
+      - investigate: Turn on that library's log, and repeat the call.
+    samples:
+      match: ['OSError: [Errno 0] Success']
+      no-match: ['OSError: [Errno 107] Transport endpoint is not connected']
+
+diagnoses:
+  - id: python-sdk-gives-no-reason
+    title: Call to OpenZiti's Python SDK failed without an error code
+    program: any
+    kind: fault
+    severity: error
+    summary: >-
+      The Python SDK raised this exception in `check_error`, because a call to the C SDK failed and left no error code.
+    remedy:
+      - check: Run the application with `ZITI_LOG=4`, repeat the call, and run zlog on its output.
+        expect: an error from the C SDK before the traceback.
+      - repair: If the C SDK logs none, upgrade the `openziti` package, and report the traceback if it returns.
+      - confirm: Confirm that the call succeeds.
+    confirm:
+      - command: zlog new-logs/
+        expect: the C SDK's own error, if the application ran with `ZITI_LOG=4`
+    alternatives:
+      - cause: The identity is not loaded, or has no service for that address.
+        check: the C SDK logs that at `ZITI_LOG=4`.
+    references: ["https://github.com/openziti/ziti-sdk-py"]
+    when:
+      - confidence: likely
+        steps:
+          - {see: python-error-without-code, at: node, as: error}
+          - {see: python-sdk-frame, at: node, within: {of: error, from: -1s, to: 0s}}

@@ -213,6 +213,7 @@ signatures:
     operation: write events
     texts:
       - {text: 'connected to service bus %s', level: info} # controller/events/servicebus_logger.go
+    capture: {destination: {field: msg, regex: 'service bus (.+)'}}
     meaning: >-
       The connection string is well formed. This does not show that events arrive, because the controller also logs it
       after each connection error.

@@ -2,7 +2,6 @@ package history
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"time"
 
@@ -177,34 +176,4 @@ func (hist *History) StayedConnected(node, peer string, from, to time.Time) bool
 	return slices.ContainsFunc(hist.Node(node).Connections, func(c *health.Span) bool {
 		return c.Peer == peer && c.State == connection.Up && c.Covers(to)
 	})
-}
-
-// RoutersAt returns the routers that were online at a time, and those that were stopped or had lost some controller. A
-// router is online if a controller had a control channel to it, or if its own log shows it running without a loss.
-// Routers about which the logs show neither are in neither set.
-func (hist *History) RoutersAt(at time.Time) (online, offline map[string]bool) {
-	online, offline = map[string]bool{}, map[string]bool{}
-	for _, n := range hist.Nodes {
-		isRouter := n.Kind() == diagnosis.Router || n.RouterID != ""
-		if p := n.Periods.At(at); isRouter && p.IsProven() {
-			online[n.Name] = true
-		} else if isRouter && !p.AwaySince.IsZero() {
-			offline[n.Name] = true
-		}
-
-		for _, s := range n.Connections.At(at).OfKind(diagnosis.ControlChannel) {
-			router := s.Peer
-			if isRouter {
-				router = n.Name
-			}
-			if s.State == connection.Down {
-				offline[router] = true
-			} else if !hist.EndOf(n.Name).Before(at) {
-				online[router] = true
-			}
-		}
-	}
-
-	maps.DeleteFunc(online, func(router string, _ bool) bool { return offline[router] })
-	return online, offline
 }

@@ -42,7 +42,6 @@ var tests = map[rules.SharedCause]test{
 	rules.AddressWrong:     {nil, question.hasKeptAddress},
 	rules.ServerDown:       {nil, question.isServerUp},
 	rules.OthersSucceed:    {question.doOtherHostsSucceed, always},
-	rules.RouterOffline:    {nil, question.areRoutersOnline},
 	rules.Clustered:        {nil, question.isStandalone},
 	rules.NeverUsed:        {nil, question.hasServedRouters},
 }
@@ -220,7 +219,3 @@ func serverAccepted(c *finding.Linked) (fromAny bool, workingHost string) {
 
 // always is the refutation of a cause that is worth mentioning only if it is confirmed.
 func always(question) bool { return true }
-
-func (q question) areRoutersOnline() bool {
-	return q.Incident != nil && len(q.Incident.OnlineRouters) > 0
-}

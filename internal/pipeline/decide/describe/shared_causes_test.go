@@ -25,7 +25,6 @@ func TestSharedCauses(t *testing.T) {
 			c.Settled = list(finding.Settlement{Cause: rules.RouterOffline, Confirmed: isConfirmed})
 		}
 	}
-	online := func(c *finding.Linked) { c.Incident.OnlineRouters = list("r1") }
 	const peer = "failed 5 10 5; started@c2 0 id=c2;"
 	const backend = "; dial@t1 0 10 1 at=host went=failed why=server~refused service=s1 server=b1:80;"
 	accepts := func(host string) string {
@@ -94,9 +93,8 @@ func TestSharedCauses(t *testing.T) {
 		{"it refuses only that host", shows(rules.ServerDown, refused+accepts("t2"), incident()), no},
 		{"it accepts none", shows(rules.ServerDown, "failed 0"+backend, incident()), open},
 
-		{"the routers in use stayed online", shows(rules.RouterOffline, "failed 0", incident(), online), no},
 		{"nothing shows that", shows(rules.RouterOffline, "failed 0", incident()), open},
-		{"the CLI's output outranks the logs", shows(rules.RouterOffline, "failed 0", incident(), online, listed(true)), yes},
+		{"the CLI's output confirms it", shows(rules.RouterOffline, "failed 0", incident(), listed(true)), yes},
 		{"it refutes too", shows(rules.RouterOffline, "failed 0", listed(false)), no},
 	})
 }

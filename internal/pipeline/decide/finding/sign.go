@@ -23,7 +23,6 @@ type Sighting struct {
 	At    time.Time
 	Undo  *event.Match // the line with which the last of Lines was undone, once all have been
 	State string       // of a listed program, if the sign is one; it then has no lines
-	Of    *Linked      // the other finding, if the sign is one
 }
 
 // Likely returns the cause whose alternative comes first in the steps of c, because signs speak for it, or "".

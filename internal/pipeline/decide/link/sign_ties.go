@@ -33,26 +33,6 @@ func (s *signSearch) relate(cause rules.SignedCause, sign *rules.Sign, m *event.
 	return s.namesService(m)
 }
 
-// relateIncident reports whether another incident is about the host of a failing service, or about a node that fails.
-func (s *signSearch) relateIncident(o *group) logic.Truth {
-	about := inventory.Union(o.core, o.Place).OfKind(inventory.Tunneler)
-	if len(o.Services) > 0 && len(s.g.Services) > 0 && s.hasFailing(o.Services.Names(), false) == logic.No {
-		return logic.No
-	}
-
-	related := logic.Unknown
-	for i, e := range about.Sorted() {
-		one := s.hostsFailingService(e.Name)
-		if s.g.Lead().Layer == diagnosis.APILayer && s.g.core[e] {
-			one = logic.Yes
-		}
-		if i == 0 || one > related {
-			related = one
-		}
-	}
-	return related
-}
-
 // isProducedBy reports whether a suspect logged m, and the incident is a failure that its signature produces: a process
 // that is down, or rejected requests at some layer. An error of the network or the host has a different cause.
 func (s *signSearch) isProducedBy(sig *rules.Signature, m *event.Match) bool {

@@ -36,17 +36,16 @@ type signSearch struct {
 	g        *group
 	services inventory.Set  // those that fail
 	logs     *finding.Scope // of all subjects
-	others   []*group
 }
 
 // findSigns records in g the causes whose signs are in the logs. A line is related to the failure, unrelated, or not
 // known to be either, and only an unrelated one is dropped. A signature that produces the failure is its cause.
-func (n *network) findSigns(g *group, incidents []*group) {
+func (n *network) findSigns(g *group) {
 	if g.start.IsZero() {
 		return
 	}
 
-	s := &signSearch{network: n, g: g, services: g.Services, logs: n.Whole(), others: incidents}
+	s := &signSearch{network: n, g: g, services: g.Services, logs: n.Whole()}
 	var found []finding.SignedCause
 	for _, cause := range n.Rules.SignedCauses() {
 		if !s.mayExplain(cause) {
@@ -119,9 +118,6 @@ func (s *signSearch) sight(
 ) (seen finding.Sighting, best logic.Truth) {
 	seen.Sign = sign
 	from, to := anchor.Add(sign.From.Duration), anchor.Add(sign.To.Duration)
-	if len(sign.Findings) > 0 {
-		return s.sightFinding(sign, from, to)
-	}
 	if sign.Listed != "" {
 		seen.State = s.listedState(sign.Listed)
 		return seen, logic.Unknown
@@ -183,26 +179,6 @@ func (s *signSearch) coversEveryService(cause rules.SignedCause, seen finding.Si
 			return one.relate(cause, seen.Sign, m) == logic.Yes
 		})
 	})
-}
-
-// sightFinding is sight for a sign that is another incident.
-func (s *signSearch) sightFinding(sign *rules.Sign, from, to time.Time) (seen finding.Sighting, best logic.Truth) {
-	seen.Sign = sign
-	best = logic.Unknown
-	for _, o := range s.others {
-		lines := event.Logged(o.Lead().Lines...)
-		isInWindow := !o.start.Before(from) && !o.start.After(to)
-		isOver := o.Status == diagnosis.Resolved && !o.Until.After(s.g.start) || s.workedSince(o.start)
-		if o == s.g || len(lines) == 0 || !isInWindow || isOver || !slices.Contains(sign.Findings, o.Lead().Layer) {
-			continue
-		}
-
-		related := s.relateIncident(o)
-		if related >= best {
-			seen.Lines, seen.At, seen.Of, best = lines[:1], o.start, o.finding(), related
-		}
-	}
-	return seen, best
 }
 
 // upOrLongAgo matches the state of a container that runs, or that is a leftover.

@@ -241,9 +241,6 @@ func (q *causeQuery) values(service string, about []string) map[string]string {
 	}
 
 	values["router"] = q.value(capture.Router)
-	if online := q.c.Incident.OnlineRouters; len(online) > 0 {
-		values["router"] = online[0]
-	}
 	return values
 }
 
