@@ -118,12 +118,12 @@ func TestBrief_OpensWithWhatHappenedWhatWorkedAndTheSteps(t *testing.T) {
 	t.Parallel()
 	out, _, _ := zlog(t, "", "report", filepath.Join(networkFixtures, "backend-stopped"), "-o", "brief", "--level", "off")
 	sections := strings.Split(out, "\n### ")[1:]
-	for i, want := range []string{"What happened\n", "What kept working\n", "Next steps"} {
+	for i, want := range []string{"What happened\n", "What works and what fails\n", "Next steps"} {
 		if !strings.HasPrefix(sections[i], want) {
 			t.Fatalf("section %d does not begin with %q:\n%s", i+1, want, out)
 		}
 	}
-	if !strings.Contains(sections[1], "Dials to fileshare and grafana succeeded") {
+	if !strings.Contains(sections[1], "✔ fileshare") || !strings.Contains(sections[1], "✔ grafana") {
 		t.Errorf("these are not the services that worked:\n%s", sections[1])
 	}
 }

@@ -1,15 +1,14 @@
 package cmd
 
 import (
-	"bytes"
 	"fmt"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/pipeline/builtin"
 	"zlog/internal/report"
+	"zlog/internal/report/summary"
 	"zlog/rules"
 )
 
@@ -62,17 +61,16 @@ func (e *env) loadPackAndGivenRules(paths []string) (*rules.Set, []string, error
 
 // printTable prints rows in aligned columns. On a terminal, long lines are clipped.
 func (e *env) printTable(rows [][]string) error {
-	var b bytes.Buffer
-	if err := report.WriteTable(&b, rows, unlimitedWidth); err != nil {
-		return err
+	t := summary.NewTable("", rows[0]...)
+	for _, cells := range rows[1:] {
+		t.Add(cells...)
 	}
 
 	width := terminalWidth(e.out)
 	if !isTTY(e.out) {
 		width = unlimitedWidth
 	}
-	for line := range strings.Lines(b.String()) {
-		line = strings.TrimRight(line, " \n")
+	for _, line := range report.TableLines(t, unlimitedWidth) {
 		if _, err := fmt.Fprintln(e.out, textutil.Clip(line, width)); err != nil {
 			return err
 		}

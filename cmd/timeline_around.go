@@ -51,6 +51,7 @@ func (e *env) listChangesAround(c *cobra.Command, in *inputFlags, paths []string
 		e.exitCode = exitError
 	}
 	period := loader.PeriodsAround(at.Resolve(r.Timeline.From.Time, r.Timeline.To.Time), e.outputZone())[0]
+	survey.Unfolded = e.verbose
 	changes := survey.ChangesIn(latest, period)
 	if !changes.To.After(changes.From) {
 		return fmt.Errorf("--around %s: no log covers that time; the logs cover %s", around, summary.LogRange(r))

@@ -28,7 +28,8 @@ func TestTimelineAndState_Golden(t *testing.T) {
 			}
 			begin, end := u.Result.Timeline.From.Time, u.Result.Timeline.To.Time
 			at := begin.Add(end.Sub(begin) * 2 / 3)
-			if err := report.States(&b, u.States(at), at, begin, end, report.TextOptions{Width: 120}); err != nil {
+			if err := report.States(&b, &diagnosis.Result{Overview: &diagnosis.Overview{}},
+				u.States(at), at, begin, end, report.TextOptions{Width: 120}); err != nil {
 				t.Fatal(err)
 			}
 			checkGolden(t, filepath.Join("testdata", "screens", name+"-timeline.txt"), filepath.ToSlash(b.String()))

@@ -257,7 +257,7 @@ func TestTimeline_AroundListsNewMessages(t *testing.T) {
 
 	var moments []diagnosis.Moment
 	_, out, _ := zlogtest.Run(t, "", "timeline", "--around", "09:00", "-o", "json", logs)
-	if err := json.Unmarshal([]byte(out), &moments); err != nil || !strings.HasPrefix(moments[0].What, "new: removed") {
+	if err := json.Unmarshal([]byte(out), &moments); err != nil || !strings.HasPrefix(moments[1].What, "new: removed") {
 		t.Errorf("%v\n%s", err, out)
 	}
 

@@ -12,7 +12,7 @@ import (
 func TestTimeline_Markdown(t *testing.T) {
 	t.Parallel()
 	const header = "| Time | Node | Event |\n| --- | --- | --- |\n"
-	dir := repairedBackend(t, "09:39:07 detour | <b>through</b> [a](b) @ops")
+	dir := repairedBackend(t, "09:39:30 detour | <b>through</b> [a](b) @ops")
 	file := filepath.Join(t.TempDir(), "events.md")
 	zlogtest.Run(t, "", "timeline", "-o", file, dir)
 	inferred, _ := os.ReadFile(file)

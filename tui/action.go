@@ -171,6 +171,8 @@ func investigateActions() []action {
 			disabledHint: "needs a finding", run: (*Model).showReasoning},
 		{name: "changes", key: newBinding("C", "what changed", "C"), footerRank: 3,
 			enabled: (*Model).hasTimeRange, disabledHint: "needs timestamps", run: (*Model).showChanges},
+		{name: "services", key: newBinding("O", "services", "O"), footerRank: 5,
+			enabled: analyzed, disabledHint: "not until the analysis finishes", run: (*Model).showOverview},
 		{name: "about", key: newBinding("a", "focus", "a"), footerRank: 5,
 			enabled: analyzed, disabledHint: "not until the analysis finishes",
 			run: func(m *Model) tea.Cmd { return m.openPrompt(promptFocus) }},

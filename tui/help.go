@@ -24,7 +24,7 @@ var keyHelp = []struct {
 	{"Understand an incident", []helpEntry{
 		{"next-incident previous-incident", "Select the next or previous incident"},
 		{"reasoning", "Show why zlog reached this conclusion"},
-		{"changes", "Show what changed around this time"},
+		{"changes services", "Show what changed around now; all services"},
 		{"all-evidence", "Show all the evidence, or less"},
 		{"steps step-done", "Go to the repair; mark a step as done"},
 		{"tree-in tree-out", "Expand or collapse an effect or procedure"},

@@ -44,6 +44,7 @@ var keyTests = map[string]struct {
 	"compare":             {nil, func(s *testScreen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptCompare }},
 	"search":              {[]string{"2"}, func(s *testScreen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptSearch }},
 	"reasoning":           {nil, shows("── Reasoning")},
+	"services":            {nil, shows("Services and addresses")},
 	"changes":             {nil, shows("no message can be called new")},
 	"about":               {nil, shows("controller ctrl1")},
 	"about-line":          {[]string{"2"}, shows("ctrl1: leads")},

@@ -113,6 +113,10 @@ func plainCommands() []plainCommand {
 			func(p *plainSession, _ string) { p.printNodes() },
 		},
 		{
+			[]string{"services"}, "", "list the services with their dials, and the nodes' addresses",
+			func(p *plainSession, _ string) { p.printUnwrapped("%s", strings.Join(p.m.overviewLines(), "\n")) },
+		},
+		{
 			[]string{"unrecognized", "u", "unrecognised"},
 			"",
 			"list warnings and errors that match no rule",

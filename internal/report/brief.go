@@ -32,7 +32,6 @@ type Brief struct {
 	Changes     []diagnosis.Unknown // routine messages that first appeared shortly before the incident
 	Recognized  []diagnosis.Unknown // warnings and errors that a rule matches
 	Entities    []diagnosis.Entity  // those involved in a problem
-	Working     []string            // the services whose dials succeeded throughout the leading incident
 
 	UnexplainedTypes, RecognizedTypes int // totals, of which the lists may be a part
 }
@@ -60,7 +59,7 @@ func (b *Brief) Write(w io.Writer, size int) error {
 
 	sections := []*briefSection{
 		{heading: summary.TurnsTitle, percent: 10, items: briefCourse(r, a, records.cite)},
-		{heading: "What kept working", percent: 3, items: briefWorking(a.Finding, b.Working)},
+		{heading: "What works and what fails", fenced: true, percent: 10, items: briefOverview(r)},
 		briefSteps(a),
 		{heading: "Clues", fenced: true, percent: 6, items: clues},
 		{heading: "Findings", percent: 22, items: findings},

@@ -3,7 +3,6 @@ package report
 import (
 	"strings"
 
-	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
@@ -39,26 +38,13 @@ func briefCourse(r *diagnosis.Result, a *summary.Answer, cite *summary.Citer) []
 	return []string{strings.Join(bullets(lines), "")} // half of an account would mislead
 }
 
-// briefWorking says which services and connections worked during the incident that d leads. d may be nil.
-func briefWorking(d *diagnosis.Diagnosis, services []string) []string {
-	if d == nil {
-		return nil
+// briefOverview returns the lines of the tables of services and addresses.
+func briefOverview(r *diagnosis.Result) (items []string) {
+	const maxRows, width = 8, 120
+	for _, t := range OverviewTables(r, r.Overview, maxRows) {
+		items = append(items, strings.Join(TableLines(t, width), "\n")+"\n")
 	}
-
-	var names, lines []string
-	for _, service := range services {
-		names = append(names, textutil.Escape(service))
-	}
-	if len(names) > 0 {
-		lines = append(lines, "Dials to "+textutil.AndAtMost(names, mdMaxNames, "more")+
-			" succeeded during the incident, and the logs show none that failed.")
-	}
-
-	if d.Impact != nil && len(d.Impact.Routers) > 0 {
-		routers := textutil.AndAtMost(d.Impact.Routers, mdMaxNames, "more")
-		lines = append(lines, "The affected clients stayed connected to "+routers+".")
-	}
-	return bullets(lines)
+	return items
 }
 
 // briefSteps returns the steps of the default answer, each with its warning.

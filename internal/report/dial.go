@@ -103,6 +103,8 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 		t.dialPath(path)
 	}
 
+	t.dialTables(d)
+
 	changes := linesNotIn(d.Changed, d.Evidence)
 	if o.Verbose && a != nil { // the evidence can be long, so it comes last
 		t.stepList(stepsTitle, steps)

@@ -292,7 +292,8 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 func (h *htmlPage) addAppendices(r *diagnosis.Result, cite *summary.Citer) {
 	h.Events = cite.Events()[:min(len(r.Events), maxPageEvents)]
 	h.EventsNote = cite.EventsNote(len(h.Events))
-	h.Tables = []summary.Table{summary.NodeTable(r.Nodes), cite.SourceTable().Limit(maxPageSources, len(r.Sources))}
+	h.Tables = append(OverviewTables(r, r.Overview, maxPageServices), summary.NodeTable(r.Nodes),
+		cite.SourceTable().Limit(maxPageSources, len(r.Sources)))
 	h.Missing = summary.MissingData(r)
 	h.Redaction = summary.Redaction(r, maxPageSources)
 	h.Unknown = cite.UnrecognizedMessages().Limit(maxPageUnrecognized)

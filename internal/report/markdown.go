@@ -418,6 +418,9 @@ func (m *markdownBuilder) writeAppendices(r *diagnosis.Result, lead *diagnosis.D
 		nodes = centralNodes(r, lead)
 	}
 
+	for _, t := range OverviewTables(r, r.Overview, maxGlanceRows) {
+		m.writeTable(t)
+	}
 	m.writeTable(summary.NodeTable(nodes).Limit(mdMaxRows, total))
 	m.writeEvents()
 	m.writeMessages(m.cite.UnrecognizedMessages())

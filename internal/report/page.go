@@ -27,6 +27,7 @@ const (
 	maxPageEvents       = 80
 	maxPageUnrecognized = 60
 	maxPageSignatures   = 200
+	maxPageServices     = 50
 	maxPageSources      = 200
 	maxChartLanes       = 16
 	maxTextBytes        = 4 << 10 // bytes of one line

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -8,24 +9,28 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
 
-// States writes a table of each node's state at time at, followed by the evidence for that state and the node's
-// incidents and connections. begin and end are the time range of the logs.
-func States(w io.Writer, states []diagnosis.NodeState, at, begin, end time.Time, o TextOptions) error {
+// States writes r.Overview and a table of each node's state at time at, followed by the evidence for that state and the
+// node's incidents and connections. What fails comes first. begin and end are the time range of the logs.
+func States(
+	w io.Writer, r *diagnosis.Result, states []diagnosis.NodeState, at, begin, end time.Time, o TextOptions,
+) error {
 	format := func(t time.Time) string { return o.Zone.Timestamp(t, timefmt.Milli) }
 
+	at, end = cmp.Or(at, r.End()), cmp.Or(end, r.End()) // a log with only successful dials shows no node
 	zone := ""
 	if timefmt.HasDate(at) {
 		zone = " " + o.Zone.Label(at) + o.ZoneDoubt
 	}
 	fmt.Fprintf(w, "State at %s%s\n", format(at), zone)
 	switch {
-	case len(states) == 0:
+	case len(states) == 0 && len(r.Overview.Services) == 0:
 		_, err := fmt.Fprintln(w, "\nNo nodes found.")
 		return err
 	case at.After(end):
@@ -34,19 +39,58 @@ func States(w io.Writer, states []diagnosis.NodeState, at, begin, end time.Time,
 		fmt.Fprintf(w, "The logs start later, at %s.\n", format(begin))
 	}
 
-	fmt.Fprintln(w)
-	if err := WriteTable(w, stateTable(states), o.Width); err != nil {
-		return err
+	tw, maxRows := newTermWriter(o), o.maxRows(maxGlanceRows)
+	tw.started = true
+	shown := slices.Clone(states)
+	slices.SortStableFunc(shown, func(a, b diagnosis.NodeState) int { return nodeRank(a) - nodeRank(b) })
+	if len(states) > maxRows {
+		shown = generic.Filter(shown, func(s diagnosis.NodeState) bool { return nodeRank(s) < quietRank || s.Raft })
+	}
+
+	nodes := stateTable(shown)
+	if more := len(states) - len(shown); more > 0 {
+		nodes.Notes = []string{fmt.Sprint(more, " more nodes, without an incident or a lost connection")}
+	}
+	for _, t := range append(OverviewTables(r, r.Overview, maxRows), nodes) {
+		tw.blank()
+		tw.tableLines(t, 0)
 	}
 
 	var notes strings.Builder
-	for i := range states {
-		writeStateNotes(&notes, &states[i], at, o)
+	for _, s := range shown {
+		if len(states) > maxRows { // a router has a link to each of the others
+			s.Links = generic.Filter(s.Links, func(l diagnosis.Link) bool { return l.Up != "yes" })
+		}
+		writeStateNotes(&notes, &s, at, o)
 	}
 	if notes.Len() > 0 {
-		fmt.Fprint(w, "\n", notes.String())
+		tw.buf.WriteString("\n" + notes.String())
 	}
-	return nil
+
+	if slices.ContainsFunc(states, func(s diagnosis.NodeState) bool { return s.Kind != diagnosis.Controller }) {
+		if r.Overview.Services == nil {
+			tw.buf.WriteString("\nFor the services at this time, use --until instead of --at.\n")
+		} else if len(r.Overview.Services) == 0 {
+			tw.buf.WriteString("\nThese logs name no service, and show no dial to one.\n")
+		}
+	}
+	return tw.flush(w, o)
+}
+
+// quietRank is the rank of a node that runs, and has neither an incident nor a lost connection.
+const quietRank = 3
+
+// nodeRank puts the nodes that are at fault or down first, then the others that fail, and then those that have stopped.
+func nodeRank(s diagnosis.NodeState) int {
+	isAtFault := func(in diagnosis.IncidentSpan) bool { return in.Part == diagnosis.AtFault }
+	isLost := func(l diagnosis.Link) bool { return l.Up == "no" && l.Kind != diagnosis.RaftPeer }
+	switch {
+	case s.Role == "gone" || s.CrashLoop != nil || slices.ContainsFunc(s.Incidents, isAtFault):
+		return 0
+	case len(s.Incidents) > 0 || slices.ContainsFunc(s.Links, isLost):
+		return 1
+	}
+	return quietRank - generic.Btoi(s.Role == "stopped" || s.Role == "unknown")
 }
 
 // writeStateNotes writes the evidence for a state, and the node's incidents and connections. That a node logs is no
@@ -98,9 +142,9 @@ func describeLink(l diagnosis.Link) string {
 	return l.Describe() + ": " + l.Why
 }
 
-// stateTable returns the header and a row per node. Columns that are empty for every node are omitted.
-func stateTable(states []diagnosis.NodeState) [][]string {
-	rows := [][]string{{"NODE", "TYPE", "STATE", "VOTER", "TERM", "INDEX", "VERSION", "ADDRESS"}}
+// stateTable returns a row for each node.
+func stateTable(states []diagnosis.NodeState) summary.Table {
+	t := summary.NewTable("Nodes", "Node", "Type", "State", "Voter", "Term", "Index", "Version", "Address")
 	for _, s := range states {
 		var kind, voter, index string
 		role := s.RoleName()
@@ -119,16 +163,7 @@ func stateTable(states []diagnosis.NodeState) [][]string {
 			index = strconv.FormatUint(s.Index, 10)
 		}
 
-		rows = append(rows, []string{textutil.Escape(s.Node), kind, role, voter, textutil.Escape(s.Term), index,
-			textutil.Escape(s.Version), textutil.Escape(s.Address)})
+		t.Add(s.Node, kind, role, voter, s.Term, index, s.Version, s.Address)
 	}
-
-	for c := len(rows[0]) - 1; c > 0; c-- {
-		if !slices.ContainsFunc(rows[1:], func(row []string) bool { return row[c] != "" }) {
-			for i := range rows {
-				rows[i] = slices.Delete(rows[i], c, c+1)
-			}
-		}
-	}
-	return rows
+	return t
 }

@@ -3,31 +3,66 @@ package report
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/report/summary"
 )
 
-// WriteTable writes rows in aligned columns, without the last columns if they do not fit into width.
-func WriteTable(w io.Writer, rows [][]string, width int) error {
-	var t summary.Table
-	for _, name := range rows[0] {
-		t.Columns = append(t.Columns, summary.Column{Name: name, Whole: true})
-	}
-	for _, cells := range rows {
-		t.Rows = append(t.Rows, summary.Row{Cells: cells})
+// notesColumn is the name of a column whose phrases a terminal shows below each row.
+const notesColumn = "Notes"
+
+// TableLines lays out the header, the rows and the notes of t in a width. A cell that does not fit goes below its row.
+// Columns without any value are omitted.
+func TableLines(t summary.Table, width int) (lines []string) {
+	widths, header := make([]int, len(t.Columns)), summary.Row{}
+	room := width + columnGap
+	for i, c := range t.Columns {
+		for _, row := range t.Rows {
+			if row.Cells[i] != "" && c.Name != notesColumn {
+				widths[i] = min(width, max(widths[i], len(c.Name), textutil.Width(textutil.Escape(row.Cells[i]))))
+			}
+		}
+		if header.Cells = append(header.Cells, ""); widths[i] > 0 && widths[i]+columnGap <= room {
+			header.Cells[i] = strings.ToUpper(c.Name)
+			room -= widths[i] + columnGap
+		}
 	}
 
-	var tw termWriter
-	widths := fitColumns(t, width+columnGap)
-	for _, cells := range rows {
-		tw.line(tableRow(t.Columns, widths, cells, plain)[1:]...)
+	for _, row := range slices.Concat([]summary.Row{header}, t.Rows) {
+		var line strings.Builder
+		var below []string
+		for i, cell := range generic.Map(row.Cells, textutil.Escape) {
+			if header.Cells[i] != "" {
+				line.WriteString(textutil.Pad(textutil.Clip(cmp.Or(cell, "-"), widths[i]), widths[i]+columnGap))
+			} else if cell != "" {
+				below = append(below, strings.TrimPrefix(strings.ToLower(t.Columns[i].Name)+": ", "notes: ")+cell)
+			}
+		}
+		lines = append(lines, strings.TrimRight(line.String(), " "))
+		for _, l := range textutil.Wrap(strings.Join(below, "; "), width-2*columnGap) {
+			lines = append(lines, strings.TrimRight(indentBy(2*columnGap).text+l, " "))
+		}
 	}
-	_, err := tw.buf.WriteTo(w)
-	return err
+	for _, note := range t.Notes {
+		lines = append(lines, textutil.Wrap(textutil.Escape(note), width)...)
+	}
+	return slices.DeleteFunc(lines, isEmpty)
+}
+
+// tableLines writes t at an indent, with the symbol of each row in its color.
+func (tw *termWriter) tableLines(t summary.Table, indent int) {
+	for _, line := range TableLines(t, tw.width-indent) {
+		var mark span
+		for _, symbol := range statusSymbols {
+			if strings.HasPrefix(line, symbol.text) {
+				mark = symbol
+			}
+		}
+		tw.line(indentBy(indent), mark, span{line[len(mark.text):], plain})
+	}
 }
 
 // columnGap is the number of spaces before each cell.

@@ -86,12 +86,9 @@ func StateDetails(w io.Writer, states []diagnosis.NodeState, r *diagnosis.Result
 	for i := range states {
 		s := &states[i]
 		t.heading(textutil.Escape(s.Node), "")
-		t.property("State", s.RoleName())
 		t.property("Since", t.cite.Clock.Timestamp(s.Since))
 		t.property("ID", s.ID)
 		t.property("Cluster ID", s.ClusterID)
-		t.property("Address", s.Address)
-		t.property("Version", s.Version)
 		for _, l := range s.Links {
 			if l.Up == "unknown" && l.Peer != "" {
 				t.property("Connection", l.Peer+": state unknown")

@@ -643,6 +643,54 @@ def dials(case):
             )
 
 
+@check
+def services(case):
+    """the table of services in `state` agrees with `dial`, the report and the answer"""
+    state, listing = case.run("state", "--verbose"), case.run("dial")
+    records = {s["service"]: s for s in state.data["services"]}
+    marks, listed = dial_rows(state), dial_rows(listing)
+    if case.report["overview"]["services"] != state.data["services"]:
+        yield "the report and `state` have different services"
+    for row in listing.data["services"]:
+        name, record = row["service"], records.get(row["service"])
+        found = record and (record["status"], record["worked"]["count"], record["failed"]["count"])
+        if found != (expected := (row["status"], row["dials"] - row["failed"], row["failed"])):
+            yield f"{name} has the status, successes and failures {found} in `state`, and {expected} in `dial`"
+        elif name in marks and name in listed and marks[name][0] != listed[name][0] and "lost" not in record:
+            yield f"{name} is {marks[name][0]} in `state`, and {listed[name][0]} in `dial`"
+    for name, record in records.items():
+        if "lost" in record and marks.get(name, "?")[0] == "✔":
+            yield f"{name} lost its host at {clock(record['lost'])}, but is ✔ in `state`"
+        if "lost" in record and case.answer.symbol == "✔" and "last known host" not in case.answer.prose:
+            yield f"{name} lost its host at {clock(record['lost'])}, but the answer does not say so"
+    for finding in incidents(case.report):
+        impact = finding.get("impact", {})
+        worked = [records[t["service"]]["worked"] for t in impact.get("dials", []) if t["service"] in records]
+        if re.search(r"[Nn]o dial (to it )?has worked", impact.get("statement", "")) and any(w["count"] for w in worked):
+            yield f"{finding['id']} says that no dial has worked, but `state` counts some"
+        until = re.search(r"dials worked until (\S+Z)", impact.get("statement", ""))
+        if until and abs(time(until[1]) - max(time(w["last"]) for w in worked)) > SLACK:
+            yield f"{finding['id']} says that dials worked until {until[1]}, but `state` has another last success"
+
+
+@check
+def service_counts(case):
+    """a service without a failed dial has at least the successes that its hosts log, and no more than any log does"""
+    logs = plain_logs(case)
+    if not logs or any(source.get("repeats") for source in case.report["sources"]):
+        return
+    lines = [line for log in logs.values() for line in log]
+    arrivals = Counter(m[1] for line in lines if (m := re.search(r"hosted_service\[(.*?)\].*incoming connection", line)))
+    others = sum("incoming connection" not in line and "ircuit" in line for line in lines)
+    for record in case.run("state").data["services"]:
+        name, worked = record["service"], record["worked"]["count"]
+        is_short = worked < arrivals[name] and not record["failed"]["count"]
+        if is_short or worked > max(arrivals[name], others) and arrivals[name]:
+            yield f"`state` counts {worked} successful dials of {name}, and its hosts log {arrivals[name]}"
+        if arrivals[name] and not record["shows_success"] and not record["failed"]["count"]:
+            yield f"`state` says that no log would show a success of {name}, but its hosts log {arrivals[name]}"
+
+
 def clients_of(case):
     """The clients to ask about, those that the answer concerns first."""
     lead = case.lead or {}

@@ -411,6 +411,7 @@ signatures:
       client: {field: msg, regex: ' client\[(.*?)\]'}
       socket: {field: msg, regex: 'client_src_addr\[tcp:(.*?)\]'} # the same in each attempt of one dial
       server: [{field: msg, regex: 'connect to (\S+) failed'}, {field: msg, regex: 'getaddrinfo\((?:(?:tcp|udp):)?([^,)]+)'}]
+      destination: {field: msg, regex: 'requested address ''([^'']+)'''} # it was rejected, so it is no server
       error: {field: msg, regex: '(?:failed|protocol|address|port): (.*)$'}
     harmless-note: One failure is expected while the server restarts.
     meaning: The dial crossed the overlay and failed on the last hop.

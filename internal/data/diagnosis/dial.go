@@ -74,6 +74,10 @@ type Dial struct {
 	Diagnosis *Diagnosis `json:"diagnosis"`
 	// Incident is the finding that leads the incident behind the failures, if that is not Diagnosis.
 	Incident *Diagnosis `json:"incident,omitempty"`
+
+	Record *ServiceRecord `json:"record,omitempty"` // nil if the service is unknown
+	// Groups compares the failed dials with the successes of that time. If none failed, it has every key.
+	Groups []DialGroup `json:"groups,omitempty"`
 }
 
 // A DialState says how the last dials of a service went.

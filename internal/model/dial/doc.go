@@ -39,5 +39,6 @@
 //   - Whether backend resets are ordinary: Network.ResetShareOf (reset_share.go, reset_delay.go).
 //   - Whether a service has a terminator: LackOfTerminator and LastRemoval (hosting.go).
 //   - Whether a failed login got no response: the capture unanswered (unanswered_login.go).
+//   - What the logs show of each service, for views: Record (record.go), Turns (turns.go) and Compare (comparison.go).
 //   - Where one fault of a service ends and the next begins: Conclusions.SeparateOutages (phase.go).
 package dial

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
@@ -111,6 +112,39 @@ func (v *Views) Restarts(since time.Time) (all []diagnosis.Moment) {
 	slices.SortStableFunc(l, func(a, b *moment) int { return a.Time.Compare(b.Time.Time) })
 	for _, m := range l {
 		all = append(all, m.Moment)
+	}
+	return all
+}
+
+// RestartsBetween returns the starts and exits within a period. An orderly stop and the next start are one moment.
+func (v *Views) RestartsBetween(from, to time.Time) (all []diagnosis.Moment) {
+	stuck := v.stuckStarts()
+	for _, n := range v.Nodes {
+		var l momentList
+		l.addProcesses(n, stuck)
+		l = slices.DeleteFunc(l, func(m *moment) bool { return m.Time.Before(from) || m.Time.After(to) })
+
+		for i, m := range l {
+			if m.Kind == diagnosis.ProcessStarted {
+				m.Started = m.Time
+				if change := n.VersionChangeAt(m.Time.Time); change != nil && change.Start.At.Equal(m.Time.Time) {
+					m.What += " " + change.Phrase()
+				}
+				if listens := addressesOf(n, m.Time.Time).Listens; len(listens) > 0 {
+					m.What += ", listening on " + textutil.And(listens)
+				}
+			} else if m.weight == routine {
+				m.Stopped = m.Time
+			}
+
+			if i > 0 && !l[i-1].Stopped.IsZero() && !m.Started.IsZero() {
+				all[len(all)-1].What += " and " + m.What
+				all[len(all)-1].Started = m.Time
+			} else {
+				m.What = n.Name + " " + m.What
+				all = append(all, m.Moment)
+			}
+		}
 	}
 	return all
 }

@@ -75,10 +75,13 @@ func (o *Outcome) addAddresses(all []diagnosis.Subject) {
 	}
 }
 
-// Changes returns the restarts, reloads and edits of the data model within a period.
-func (o *Outcome) Changes(from, to time.Time) (all []diagnosis.Moment) {
+// Changes returns the restarts, reloads and edits within a period, and the turns in the record of each service.
+func (o *Outcome) Changes(from, to time.Time) []diagnosis.Moment {
+	restarts := o.Views.RestartsBetween(from, to)
+	all := slices.Concat(restarts, o.Network.Turns(from, to))
 	for _, c := range o.Network.Changes().Between(from, to) {
-		if !c.IsNews() {
+		isRestart := func(m diagnosis.Moment) bool { return m.Node == c.Line.Node && m.StandsFor(c.Line.At) }
+		if !c.IsNews() || c.IsLocal && slices.ContainsFunc(restarts, isRestart) {
 			continue
 		}
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
@@ -34,6 +35,14 @@ type Row struct {
 	Warnings []string
 	Detail   string
 }
+
+// NewTable returns a table without rows.
+func NewTable(title string, columns ...string) Table {
+	return Table{Title: title, Columns: generic.Map(columns, func(name string) Column { return Column{Name: name} })}
+}
+
+// Add appends a row.
+func (t *Table) Add(cells ...string) { t.Rows = append(t.Rows, Row{Cells: cells}) }
 
 // Limit returns t with at most n rows, and with a note if that is fewer than total.
 func (t Table) Limit(n, total int) Table {

@@ -3,14 +3,11 @@ package bundle
 import (
 	"context"
 	"slices"
-	"time"
 
 	"zlog/internal/base/progress"
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/data/event"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/report"
-	"zlog/internal/report/summary"
 	"zlog/internal/share/redact"
 )
 
@@ -66,33 +63,5 @@ func Brief(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redacto
 	entities := diagnosis.ForPrograms(o.Entities())
 	brief.Entities = slices.DeleteFunc(entities, func(e diagnosis.Entity) bool { return !e.Involved })
 	r.RedactEntities(brief.Entities)
-	brief.Working = r.RedactServiceNames(workingServices(o))
 	return brief, nil
-}
-
-// workingServices returns the services that were dialed successfully during the leading incident, and never in vain.
-func workingServices(o *analysis.Outcome) []string {
-	found := summary.Findings(o.Result)
-	if len(found) == 0 || found[0].From.IsZero() {
-		return nil
-	}
-
-	leading := found[0]
-	dials := o.History.Dials
-	from := leading.From.Time
-	to := event.Later(leading.Last.Time, leading.Until.Time)
-	if leading.Status == diagnosis.Ongoing {
-		to = o.History.End()
-	}
-	isDuring := func(at time.Time) bool { return at.Sub(from) > event.Nearby && to.Sub(at) > event.Nearby }
-	works := func(service string) bool {
-		if leading.Impact != nil && slices.Contains(leading.Impact.Services, service) {
-			return false
-		}
-		if dials.Tally(service, from, to).Failed > 0 {
-			return false
-		}
-		return slices.ContainsFunc(dials.Successes(service, from, to), isDuring)
-	}
-	return slices.DeleteFunc(dials.Services(), func(service string) bool { return !works(service) })
 }

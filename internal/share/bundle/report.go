@@ -106,7 +106,9 @@ func (r *Report) checkPasses(ctx context.Context) error {
 // that is shared starts here, so that all outputs replace the same names.
 func newReport(in Input, o *analysis.Outcome, redactor *redact.Redactor, scope Scope, ranker *ranking) *Report {
 	unknown := ranker.unknown
-	res := o.Result.Clone()
+	whole := *o.Result
+	whole.Overview = o.Overview()
+	res := whole.Clone()
 	res.Observations = ranker.observe()
 	res.Unrecognized = unknown.sharedMessages(res.Unrecognized)
 	res.RestoreLineNumbers() // a log with its newest line first is read, and copied, from its end

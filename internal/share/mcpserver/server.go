@@ -66,6 +66,8 @@ func Serve(ctx context.Context, in io.Reader, out io.Writer, opts Options) error
 	addTool(m, "show_context", "Show the records before and after a line of one log.", needsLogs(s, s.context))
 	addTool(m, "trace_dial", "Follow the dials of a service from the client to the host, and report the step at "+
 		"which they fail. Without a service, list the services that were dialed.", needsLogs(s, s.dial))
+	addTool(m, "show_state", "List the services with their hosts and the dials that worked and failed, and the nodes "+
+		"with their addresses and connections. Use it if no problem is found.", needsLogs(s, s.state))
 	addTool(m, "explain_message", "Explain an OpenZiti log message: its meaning, possible causes and next steps.",
 		s.explain)
 	addTool(m, "show_rule", "Show a diagnostic rule or a repair procedure. The installation type is "+

@@ -1,6 +1,7 @@
 package redact
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -67,7 +68,7 @@ func (r *Redactor) DeclareRuns(ids []string) {
 	}
 }
 
-// DeclareAffected declares the clients and services that findings name, since the logs may have those names only as
+// DeclareAffected declares the clients and services that a result names, since the logs may have those names only as
 // part of a longer value. Call it after DeclareEntities.
 func (r *Redactor) DeclareAffected(res *diagnosis.Result) {
 	declare := func(c Class, names []string) {
@@ -81,6 +82,9 @@ func (r *Redactor) DeclareAffected(res *diagnosis.Result) {
 
 	for _, tally := range res.Unrecovered {
 		declare(Service, []string{tally.Service})
+	}
+	for _, s := range cmp.Or(res.Overview, &diagnosis.Overview{}).Services {
+		declare(Service, []string{s.Service})
 	}
 	for _, d := range slices.Concat(res.Diagnoses, res.Inconclusive) {
 		if d.Impact != nil {
@@ -151,16 +155,6 @@ func (r *Redactor) RedactEntities(entities []diagnosis.Entity) {
 		}
 		e.IDs = slices.DeleteFunc(e.IDs, func(id string) bool { return id == e.Name })
 	}
-}
-
-// RedactServiceNames returns the redacted form of each name of a service. It drops the IDs among them.
-func (r *Redactor) RedactServiceNames(services []string) (names []string) {
-	for _, s := range services {
-		if !isGeneratedID(s) {
-			names = append(names, r.Alias(Service, s))
-		}
-	}
-	return names
 }
 
 // redactEntityName redacts the name of a node, a service or a server, which may be its ID or its address.

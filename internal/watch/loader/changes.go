@@ -6,6 +6,7 @@ import (
 	"sort"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -17,14 +18,16 @@ type TypedLog interface {
 	Len() int
 	At(row int) uint32
 	Type(id uint32) uint32
+	Head(id uint32) event.Event
 	CorrectedTime(id uint32) time.Time
 }
 
 // A Survey groups the records of one version of a log by their type of message.
 type Survey struct {
-	Version uint64
-	log     TypedLog
-	types   [][]uint32 // the records of each type, in time order
+	Version  uint64
+	Unfolded bool // the routine lines of a restart are listed too
+	log      TypedLog
+	types    [][]uint32 // the records of each type, in time order
 }
 
 // NewSurvey groups the records by the types that they got as they were loaded. It returns nil if ctx is canceled.
@@ -92,8 +95,16 @@ func (s *Survey) ChangesIn(u Update, p Period) Changes {
 	}
 	slices.SortStableFunc(c.Moments, func(a, b diagnosis.Moment) int { return a.Time.Compare(b.Time.Time) })
 
+	// The routine lines of a restart are left to its moment.
+	isOfRestart := func(id uint32) bool {
+		e, at := s.log.Head(id), s.log.CorrectedTime(id)
+		return e.Level < event.LevelWarning && slices.ContainsFunc(c.Moments, func(m diagnosis.Moment) bool {
+			return m.StandsFor(at) && diagnosis.Unmarked(m.Node) == diagnosis.Unmarked(u.NodeOf(e.Source, e.Stream))
+		})
+	}
+
 	for _, ids := range s.types {
-		if m := s.judge(ids, c); m.Kind != "" {
+		if m := s.judge(ids, c); m.Kind != "" && (s.Unfolded || !generic.Every(m.Within, isOfRestart)) {
 			c.Messages = append(c.Messages, m)
 		}
 	}

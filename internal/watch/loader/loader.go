@@ -505,6 +505,7 @@ func (l *Loader) adopt(ctx context.Context, o *analysis.Outcome, share float64, 
 		u.Rules = o.Rules
 		u.Dials = o.Network.Runs
 		u.Changes = o.Changes
+		u.Overview = sync.OnceValue(o.Overview)
 	})
 }
 

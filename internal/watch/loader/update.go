@@ -27,6 +27,7 @@ type Update struct {
 	Dials     func(*diagnosis.Subject) []diagnosis.DialRun
 	CircuitIn func(line string) string
 	Changes   func(from, to time.Time) []diagnosis.Moment
+	Overview  func() *diagnosis.Overview
 }
 
 // ForPeople returns u with the display names of its nodes, and with the times in its sentences in a zone. Subjects keep
@@ -52,6 +53,7 @@ func (u Update) ForPeople(zone timefmt.Zone) Update {
 	shown.Changes = func(from, to time.Time) []diagnosis.Moment {
 		return diagnosis.ForPeople(u.Result, u.Changes(from, to))
 	}
+	shown.Overview = func() *diagnosis.Overview { return diagnosis.ForPeople(u.Result, u.Overview()) }
 	return shown
 }
 

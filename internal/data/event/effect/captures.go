@@ -93,8 +93,8 @@ var captures = map[Effect][]Capture{
 	Unreachable: append(AnyValue("caller error-name suffrage"),
 		Capture{Name: "why", Words: []Vocabulary{open("awaited certificate name refused silent timeout")}}),
 
-	Dial: append(AnyValue(`cause circuit client client-id conn egress from instance-id router server service-id
-		socket to`),
+	Dial: append(AnyValue(`cause circuit client client-id conn destination egress from instance-id router server
+		service-id socket to`),
 		OneOf("at", string(dialstep.Client)+" "+stages),
 		OneOf("went", "ok failed"),
 		OneOf("event", "yes"),
