@@ -145,6 +145,17 @@ func TestUnits_OtherUnitIsNoProblemButCanBeSearched(t *testing.T) {
 	}
 }
 
+func TestUnits_AnswerNamesWhatMayBeOpenZitis(t *testing.T) {
+	t.Parallel()
+	for unit, isNamed := range map[string]bool{"ziti-gw": true, "nginx": false} {
+		journal := routerLines(0, 10) + unitJournal(unit, "Gateway", "10:30 killed") + routerLines(11, 59)
+		_, out, _ := zlogtest.Run(t, journal, "diagnose")
+		if strings.Contains(out, "The failures of unit "+unit) != isNamed || !strings.HasPrefix(out, "✔") {
+			t.Errorf("%s:\n%s", unit, out)
+		}
+	}
+}
+
 func TestUnits_KillGoesByTheControlGroup(t *testing.T) {
 	t.Parallel()
 	const kill = "2026-11-22T09:10:30+0000 gw kernel: oom-kill:constraint=CONSTRAINT_MEMCG,task_memcg=%s,task=ziti,pid=5000,uid=0\n" +
@@ -203,6 +214,7 @@ func TestUnits_PodOfOtherApplication(t *testing.T) {
 		"beside OpenZiti's":       {own + row, "gw.log", "", "pull"},
 		"in the same namespace":   {own + strings.Replace(row, "shop", "ziti", 1), "gw.log", "pull", ""},
 		"its event":               {own + event, "gw.log", "", "pull"},
+		"it is named":             {own + row, "gw.log", "pod billing-0 were left out", "pull"},
 		"it may be OpenZiti's":    {row, "gw.log", "pull", ""},
 		"a log is named after it": {own + row, "billing-0.log", "pull", ""},
 	} {

@@ -2,6 +2,7 @@ package intake
 
 import (
 	"cmp"
+	"maps"
 	"path"
 	"slices"
 	"sort"
@@ -28,7 +29,7 @@ func (c *Collector) applyPodStates() {
 		if source := &c.sources[i]; len(source.Pods) > 0 {
 			outputs[source.Name] = newPodOutput(source)
 			outputs[source.Name].readySince = readySince
-			outputs[source.Name].isOther = others
+			outputs[source.Name].others = others
 		}
 	}
 
@@ -41,9 +42,9 @@ func (c *Collector) applyPodStates() {
 	}
 }
 
-// otherPods returns the pods of other applications. Nothing about such a pod suggests OpenZiti, and no log is named
-// after it. Unless it is well known, the input must show OpenZiti's pods in other namespaces, since they may have any
-// name.
+// otherPods returns the pods of other applications, and whether each is well known. Nothing about such a pod suggests
+// OpenZiti, and no log is named after it. Unless it is well known, the input must show OpenZiti's pods in other
+// namespaces, since they may have any name.
 func (c *Collector) otherPods() map[string]bool {
 	isOwn, isForeign := map[string]bool{}, map[string]bool{}
 	namespaceOf, hasOwnPod := map[string]string{}, map[string]bool{}
@@ -67,10 +68,11 @@ func (c *Collector) otherPods() map[string]bool {
 		}
 	}
 
-	for name, isWellKnown := range isForeign {
+	maps.DeleteFunc(isForeign, func(name string, isWellKnown bool) bool {
 		isApart := len(hasOwnPod) > 0 && namespaceOf[name] != "" && !hasOwnPod[namespaceOf[name]]
-		isForeign[name] = name != "" && !isOwn[name] && (isApart || isWellKnown && (hasRecords || len(hasOwnPod) > 0))
-	}
+		isOther := isApart || isWellKnown && (hasRecords || len(hasOwnPod) > 0)
+		return name == "" || isOwn[name] || !isOther
+	})
 	return isForeign
 }
 
@@ -106,7 +108,7 @@ type podOutput struct {
 	// isHealthy has the pods that a list shows to have been up for long. A description does not say when it was made.
 	isHealthy  map[string]bool
 	readySince map[deployment]time.Time // from all sources
-	isOther    map[string]bool          // likewise; see otherPods
+	others     map[string]bool          // likewise; see otherPods
 
 	lastExited *diagnosis.ContainerState // of the last match that was about an exit
 }
@@ -196,7 +198,10 @@ func (o *podOutput) apply(m *event.Match, st *Stream, end time.Time) bool {
 		return true
 	}
 	pod := &o.pods[i]
-	if pod.First <= m.Line && o.isOther[pod.Pod] {
+	if isWellKnown, isOther := o.others[pod.Pod]; isOther && pod.First <= m.Line {
+		if !isWellKnown && !pod.IsReady && !o.isHealthy[pod.Pod] {
+			textutil.AppendUnique(&st.Unassigned, "pod "+pod.Pod)
+		}
 		return false
 	}
 	k := sort.Search(len(pod.Containers), func(k int) bool { return pod.Containers[k].Last >= m.Line })

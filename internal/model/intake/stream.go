@@ -28,6 +28,8 @@ type Stream struct {
 	Last       time.Time
 	// WatchedUntil is how far the journal that the stream is part of goes on, or zero; see nodes.Node.
 	WatchedUntil time.Time
+	// Unassigned names the failing units and pods whose lines were left out, although they may run OpenZiti.
+	Unassigned []string
 
 	isOtherWriter bool // it overlaps the stream from which it was split, so their runs are not one node's
 
@@ -190,4 +192,12 @@ func (s *Stream) orderAfter(previous *Stream) {
 	for i, m := range tied {
 		m.Seq = arrivals[i]
 	}
+}
+
+// Unassigned returns the sorted names in Stream.Unassigned, which are known once the nodes have been found.
+func (c *Collector) Unassigned() (names []string) {
+	for _, st := range c.order {
+		names = append(names, st.Unassigned...)
+	}
+	return slices.Compact(slices.Sorted(slices.Values(names)))
 }

@@ -45,8 +45,15 @@ func assignPlatformLines(all []*Node) []*Node {
 	}
 	slices.SortStableFunc(workloads, func(x, y *Node) int { return cmp.Compare(rank(y), rank(x)) })
 	for _, n := range workloads {
-		if isGone[n] = a.assignWorkload(n) || !a.isNode(n); !isGone[n] {
+		switch isGone[n] = a.assignWorkload(n); {
+		case isGone[n]:
+		case a.isNode(n):
 			a.keep(n)
+		default:
+			isGone[n] = true
+			if w := n.workload(); w.Tie == diagnosis.MayRunZiti && !w.IsTask && len(failuresIn(n.Streams)) > 0 {
+				n.Streams[0].Unassigned = []string{"unit " + w.Name}
+			}
 		}
 	}
 	for _, n := range outputs {

@@ -60,7 +60,7 @@ func FindLoops(all []*Lifetime, watchedUntil time.Time, logsShutdown bool) {
 		if i == len(all)-1 && l.ended.State == "" {
 			l.ran = watchedUntil.Sub(l.from)
 		}
-		l.gotFurther = i > 0 && l.ran >= AssumeStartedAfter && l.CrashLine() != nil && !l.endsLike(all[i-1])
+		l.endsOtherwise = i > 0 && l.ran >= AssumeStartedAfter && !l.endsLike(all[i-1])
 
 		if n := len(recent); loop == nil && n > 1 && l.from.Sub(recent[n-2].ended.At) <= maxLoopWindow {
 			l.follows = &CrashLoop{longestRun: recent[n-1].ran} // two crashes in a row may be the first of a loop

@@ -22,12 +22,14 @@ type Lifetime struct {
 	supervision
 
 	// These need the other logs, and are set during nodes.Set.FindPeriods.
-	ended      Ending
-	loop       *CrashLoop
-	neverRan   bool
-	ran        time.Duration
-	follows    *CrashLoop // the loop that was open when it started, or nil
-	gotFurther bool       // it got past its startup, and then crashed with another message than the process before it
+	ended    Ending
+	loop     *CrashLoop
+	neverRan bool
+	ran      time.Duration
+	follows  *CrashLoop // the loop that was open when it started, or nil
+	// endsOtherwise is set if it got past its startup, and did not log the crash of the process before it.
+	endsOtherwise bool
+	isLost        bool // only its peers show that it has exited
 }
 
 // From returns the time of its first line.

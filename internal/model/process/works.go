@@ -43,8 +43,12 @@ func (l *Lifetime) IsEndedByRun(run time.Duration) bool {
 
 // hasOutlived reports whether a process ends a loop, by staying up or by getting past the fault behind it.
 func (l *Lifetime) hasOutlived(loop *CrashLoop) bool {
-	return l.gotFurther || JudgeRun(l.ran, loop.longestRun) == subject.Working
+	gotFurther := l.endsOtherwise && (l.CrashLine() != nil || l.isLost)
+	return gotFurther || JudgeRun(l.ran, loop.longestRun) == subject.Working
 }
+
+// SetLost records that the peers of the process show its exit, although its own log does not.
+func (l *Lifetime) SetLost() { l.isLost = l.ended.State == "" }
 
 // Ran returns for how long the process ran. If the lifetime stands for several turns of a loop, that is their mean.
 func (l *Lifetime) Ran() time.Duration { return l.ran }

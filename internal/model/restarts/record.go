@@ -23,6 +23,10 @@ import (
 // already be known. served returns the times, in order, at which a node logged a successful dial.
 func SetRecords(set *nodes.Set, served func(node string) []time.Time) {
 	for _, n := range set.Nodes {
+		if last := n.LastLifetime(); last != nil && n.Periods.Last().State.IsDown() {
+			last.SetLost()
+		}
+
 		signs := make([]subject.Sign, 0, len(n.Lifetimes))
 		work := workOf{n, sync.OnceValue(func() []time.Time { return served(n.Name) })}
 		for _, l := range n.Lifetimes {
@@ -89,11 +93,6 @@ func (n workOf) signOfStart(l *process.Lifetime) (subject.Sign, bool) {
 	sign := subject.Sign{Condition: l.Condition(work != nil), At: l.From(), Line: start}
 	if first := n.MatchesBetween(l.From(), start.At); len(first) > 0 && first[0].Level == event.LevelUnknown {
 		sign.At = start.At // the lifetime begins with a supervisor's lines, such as a refusal to start it
-	}
-	// Only its peers show that it has exited since, so it got past the error that the loop before it logged.
-	isLostSince := l == n.LastLifetime() && l.Ended().State == "" && n.Periods.Last().State.IsDown()
-	if loop := l.OpenLoop(); isLostSince && loop != nil && loop.Line != nil && l.Ran() >= process.AssumeStartedAfter {
-		sign.Condition = subject.Working
 	}
 	if l == n.LastLifetime() &&
 		slices.ContainsFunc(n.MatchesBetween(l.From().Add(-event.Related), l.From()), continuesPodLoop) {

@@ -216,3 +216,15 @@ func (sess *Session) collectionFailures() []diagnosis.Limitation {
 	}
 	return limits
 }
+
+// unassignedLimitations names the failing units and pods that were left out. A site can give OpenZiti's any name.
+func unassignedLimitations(names []string) []diagnosis.Limitation {
+	if len(names) == 0 {
+		return nil
+	}
+	return []diagnosis.Limitation{{
+		ID: diagnosis.Unassigned,
+		Reason: "The failures of " + textutil.AndAtMost(names, 3, "others") + " were left out, because no line shows " +
+			"that they concern OpenZiti. If they do, add that program's log",
+	}}
+}

@@ -81,6 +81,11 @@ func (a *Answer) openFailureNotes(r *diagnosis.Result) (out []string) {
 	const minRepeats = 10
 	out = append(a.unrecoveredNote(r), a.lossNotes(r)...)
 	out = append(out, a.disconnectionNote(r)...)
+	for _, u := range r.Limitations {
+		if u.ID == diagnosis.Unassigned {
+			out = append(out, EnsurePeriod(u.Reason))
+		}
+	}
 	for _, s := range r.Signatures {
 		if s.Resets > 0 {
 			out = append(out, fmt.Sprintf("Backend servers reset %s of one host's %s connections, and the logs do "+

@@ -10,7 +10,6 @@ import (
 	"zlog/internal/data/event/capture"
 	"zlog/internal/input/streams"
 	"zlog/internal/model/nodes"
-	"zlog/internal/model/subject"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -31,18 +30,6 @@ func (j *judge) withPlatformState(successes []time.Time, exit *event.Match) []ti
 		return slices.Insert(slices.Clone(successes), i, restarted)
 	}
 	return successes
-}
-
-// followNextPod ends c if it has only the events of a pod that was replaced, and the process of its node works again.
-// Events have no times, so only their order shows that.
-func (j *judge) followNextPod(c *finding.Judged) {
-	isOver := func(m *event.Match) bool {
-		return m.Capture(capture.PodReplaced) != "" &&
-			j.History.Controller(m.Node).Process.AtEnd(time.Time{}).Condition == subject.Working
-	}
-	if len(c.Lines) > 0 && generic.Every(c.Lines, isOver) {
-		c.EndOccurrences()
-	}
 }
 
 // isRequestedExit reports whether m would be harmless at a shutdown, and is about one that only systemd logs.
