@@ -102,14 +102,14 @@ func TestSigns(t *testing.T) {
 		"a new leader does not last": {
 			leaderless + ", 09:21 elected, 09:22..10:00 campaigns", "no leader", "the recovery|Nothing is left"},
 		"the new leader is lost hours later": {
-			leaderless + ", 09:21..12:00 controller-runs, 12:00:10 campaigns, 12:00:11 follows ctrl1", "09:21:00 apply log.*the recovery", "no proof"},
+			leaderless + ", 09:21..12:00 controller-runs, 12:00:10 campaigns, 12:00:11 follows ctrl1", "09:21:00 apply log.*the recovery", "only sign"},
 		"Docker's resolver does not answer": {
 			"ctrl2: 07:00 peer-connected ctrl1, 09:00 peer-leaves ctrl1, 09:00:03 abstains, 09:00:05..09:20/30s peer-dial-error ctrl1 " +
 				"dial_tcp:_lookup_ctrl1.test_on_127.0.0.11:53:_i/o_timeout", "^✘ Controller cannot resolve", "docker start"},
 		"the new leader is lost for good": {
 			leaderless + ", 09:21..09:34 controller-runs, 09:35..09:50 campaigns", "no leader", "the recovery|Nothing is left"},
 		"the leader returns": {
-			leaderless + ", 09:21 peer-connected ctrl1, 09:22..10:00 controller-runs", "09:22:00 apply log.*the recovery", "no proof"},
+			leaderless + ", 09:21 peer-connected ctrl1, 09:22..10:00 controller-runs", "09:22:00 apply log.*the recovery", "only sign"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -251,7 +251,7 @@ func TestStatements_HowItEnded(t *testing.T) {
 	restarted := running.cannotConnect(sevenAM, eightAM, hubUnknown).at(eightAM, "info", "shutting down ziti router").
 		at(eightAM+5, "info", "starting ziti router", "routerId", "er1")
 	checkRefutations(t, []refutation{
-		{"a success proves the recovery", draftLogs{"er1": failing.connects(eightAM)}, "connected at 08:00:00|← the recovery", "no proof"},
+		{"a success proves the recovery", draftLogs{"er1": failing.connects(eightAM)}, "connected at 08:00:00|← the recovery", "only sign"},
 		{"a start does not", draftLogs{"er1": restarted}, "er1", "← the recovery|Nothing is left|No repair is needed"},
 		{"a relapse", draftLogs{"er1": failing.connects(eightAM).cannotConnect(nineAM, tenAM, hubUnknown)}, "ongoing", "Nothing is left|No repair is needed"},
 		{"the error outlasts a restart", draftLogs{"er1": restarted.cannotConnect(eightAM+10, tenAM, hubUnknown)}, "Restarting .* at 08:00:05 did not help", "Nothing is left"},
@@ -378,11 +378,11 @@ func TestStatements_ResolverStartsAgain(t *testing.T) {
 
 	checkRefutations(t, []refutation{
 		{"it listens", draftLogs{"er1": failed.at(sevenAM+7, "info", "dns server running at 127.0.0.1:53")},
-			"dns server running at 127.0.0.1:53 ← the recovery", "no proof"},
+			"dns server running at 127.0.0.1:53 ← the recovery", "only sign"},
 		{"it then fails its test", draftLogs{"er1": failed.at(sevenAM+7, "info", "dns server running at 127.0.0.1:53").
 			at(sevenAM+8, "error", "system resolver test failed: failed to resolve ziti-tunnel.resolver.test: no such host")},
 			"resolver", "← the recovery|Nothing is left"},
-		{"only the start is logged", draftLogs{"er1": failed}, "no proof", "Nothing is left"},
+		{"only the start is logged", draftLogs{"er1": failed}, "^●", "Nothing is left"},
 	})
 }
 
@@ -412,7 +412,7 @@ func TestStatements_HalfRepairs(t *testing.T) {
 	repaired := loops("er1", sevenAM+300).routerStarts(sevenAM+300, "er1").idle(sevenAM+310, eightAM)
 
 	checkRefutations(t, []refutation{
-		{"dials work again", draftLogs{"gw": hosts(rejected, eightAM+60, tenAM, "INFO", works)}, "A dial to git succeeded", "no proof"},
+		{"dials work again", draftLogs{"gw": hosts(rejected, eightAM+60, tenAM, "INFO", works)}, "A dial to git succeeded", "only sign"},
 		{"the only later dial may yet time out",
 			draftLogs{"gw": hosts(timedOut.idle(eightAM, nineAM), nineAM, nineAM+1, "INFO", works).idle(nineAM+40, nineAM+41)},
 			"git", "succeeded|Nothing is left"},

@@ -26,15 +26,15 @@ func TestHosting_ServiceFailsUntilATerminatorStays(t *testing.T) {
 		"its host is stopped long after the repair": {
 			lost + ", 09:30 terminator-added wiki, 11:30 terminator-removed wiki", "^●", false,
 		},
-		"another member creates a terminator": {lost + ", 09:31 terminator-applied", "^✘.*stopped at", false},
+		"another member creates a terminator": {lost + ", 09:31 terminator-applied", `^\?.*stopped at`, false},
 		"the controller's log begins later": {
 			"anna: 07:00 tunneler-starts anna er1, 09:00..09:30/20s no-terminator wiki, 12:00 tunneler-runs; " +
 				"ctrl1: 11:00..12:00/10m controller-runs",
-			"^●.*no proof", false,
+			`^\?.*cannot tell whether it was repaired`, false,
 		},
 		"a client whose dials had worked": {
 			"anna: 08:00..08:30 tunnel-works wiki, 09:00..09:30/20s tunnel-fails wiki, 12:00 tunnel-works crm",
-			"^✘.*stopped at 09:30:00, but no later success.*1. Retry what failed", false,
+			"^✘.*stopped at 09:30:00, but no later success.*1. Retry what failed", true,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

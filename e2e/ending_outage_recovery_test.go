@@ -243,7 +243,7 @@ func TestOutage_LinkStaysDownWhileRedialsBackOff(t *testing.T) {
 		log += zlogtest.GoLine(at, "error", "error dialing link", "linkId", "l1", "iteration", fmt.Sprint(i+2), "key", "default->tls:rx->default",
 			"error", "dial tcp 192.0.2.9:10080: i/o timeout")
 	}
-	for end, want := range map[string]diagnosis.Status{"08:55:00": diagnosis.Ongoing, "10:00:00": diagnosis.Resolved} {
+	for end, want := range map[string]diagnosis.Status{"08:55:00": diagnosis.Ongoing, "10:00:00": diagnosis.UnknownStatus} {
 		r := diagnoseFiles(t, dialLogs{"router.log": log + zlogtest.GoLine(end, "info", "still running")})
 		if r.Diagnoses[0].Status != want {
 			t.Errorf("the log ends at %s: %s", end, describeDecision(r))

@@ -84,9 +84,9 @@ func TestWhoIsBack_AnswerNamesWhatIsLeft(t *testing.T) {
 				"10:00 router-disconnected er2", "10:00:08 router-accepted er2"),
 			"er2 lost its connection again at 10:00:00", allClear,
 		},
-		{"an unknown router is accepted", rejected("09:21 router-accepted er2"), allClear, "no proof"},
-		{"another router is accepted", rejected("09:21 router-accepted er3"), "no proof", allClear},
-		{"a terminator is created", noTerminator("09:21 terminator-created er1 wiki"), allClear, "but not for|no proof"},
+		{"an unknown router is accepted", rejected("09:21 router-accepted er2"), allClear, "only sign"},
+		{"another router is accepted", rejected("09:21 router-accepted er3"), "only sign", allClear},
+		{"a terminator is created", noTerminator("09:21 terminator-created er1 wiki"), allClear, "but not for|only sign"},
 		{"another service gets a terminator", noTerminator("09:21 terminator-created er1 crm"), "^✘", allClear},
 		{"an idle standby", hosts("09:22..10:30/5m tunneler-runs"), "resolved.*No later dial is logged for gw-b", allClear},
 		{

@@ -45,7 +45,7 @@ func readRowFile[T any](t *testing.T, name string) (all map[string]T) {
 func TestRows_EachChangesItsFixture(t *testing.T) {
 	messages := readRowFile[string](t, "messages")
 	fixtures := map[string]rowFixture{}
-	for _, name := range []string{"alarms", "bursts", "endings", "origins", "causal_pairs", "stops", "refutations"} {
+	for _, name := range []string{"alarms", "bursts", "statuses", "origins", "causal_pairs", "stops", "refutations"} {
 		maps.Copy(fixtures, readRowFile[rowFixture](t, name))
 	}
 	for _, row := range table.Names() {
@@ -66,9 +66,15 @@ func TestRows_EachChangesItsFixture(t *testing.T) {
 				t.Fatalf("no table has the row %s; rename or delete its fixture", row)
 			}
 			files := fixture.files(t, messages)
-			with := listFindings(diagnoseFiles(t, files))
+			with := listFindings(withLastLines(diagnoseFiles(t, files)))
+			if fixture.Without == nil { // a near miss
+				if !slices.Equal(with, fixture.With) {
+					t.Errorf("got\nwith: %q\nwant\nwith: %q", with, fixture.With)
+				}
+				return
+			}
 			var without []string
-			table.Without(row, func() { without = listFindings(diagnoseFiles(t, files)) })
+			table.Without(row, func() { without = listFindings(withLastLines(diagnoseFiles(t, files))) })
 			if slices.Equal(with, without) {
 				t.Errorf("the findings are the same without the row: %q; want %q and then %q", with, fixture.With, fixture.Without)
 			} else if !slices.Equal(with, fixture.With) || !slices.Equal(without, fixture.Without) {
@@ -76,6 +82,16 @@ func TestRows_EachChangesItsFixture(t *testing.T) {
 			}
 		})
 	}
+}
+
+// withLastLines lets each finding of unknown status end with its last line.
+func withLastLines(r *diagnosis.Result) *diagnosis.Result {
+	for i := range r.Diagnoses {
+		if d := &r.Diagnoses[i]; d.Status == diagnosis.UnknownStatus {
+			d.Until = d.Last
+		}
+	}
+	return r
 }
 
 // listFindings returns "ID STATUS FROM-UNTIL" for each warning or worse, with "> " before a consequence.

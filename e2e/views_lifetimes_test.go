@@ -166,7 +166,7 @@ func TestViews_SilenceBetweenRequestsIsNoRecovery(t *testing.T) {
 		}
 	}
 	log += zrokLine(12*time.Hour, "info", "[] -> GET /")
-	if d := zlogtest.Diagnose(t, log).Diagnoses[0]; !strings.Contains(d.Summary, "may have lasted longer") {
+	if d := zlogtest.Diagnose(t, log).Diagnoses[0]; !strings.Contains(d.Summary, "cannot tell whether it was repaired") {
 		t.Errorf("%s: %s", d.ID, d.Summary)
 	}
 	if _, out, _ := zlogtest.Run(t, log, "timeline"); strings.Contains(out, "Resolved") {

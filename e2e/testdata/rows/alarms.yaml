@@ -19,7 +19,7 @@ never-succeeds:
 keeps-returning:
   logs:
     anna: [07:00 tunneler-starts anna er1, 09:00..09:30/10m no-terminator wiki, 12:00 tunneler-runs]
-  with: [client-dial-no-terminators over 09:00-09:30]
+  with: [client-dial-no-terminators unknown 09:00-09:30]
   without: []
 
 # The rule calls ten of these lines harmless. There are twelve, within two minutes.
@@ -33,7 +33,7 @@ above-harmless-rate:
 lasts-too-long:
   logs:
     anna: [07:00 tunneler-starts anna er1, 09:00..09:06/90s no-terminator wiki, 12:00 tunneler-runs]
-  with: [client-dial-no-terminators over 09:00-09:06]
+  with: [client-dial-no-terminators unknown 09:00-09:06]
   without: []
 
 # Dials fail for nine minutes, but for only three on each client.
@@ -100,7 +100,7 @@ many-peers-fail:
       - 09:08 backend-fails app8 connection_refused
       - 09:09 backend-fails app9 connection_refused
       - 12:00 tunneler-runs
-  with: [host-server-unreachable over 09:00-09:09]
+  with: [host-server-unreachable unknown 09:00-09:09]
   without: []
 
 # Circuit events report three failures within 20 seconds.
@@ -140,8 +140,8 @@ dials-hang-at-host:
   logs:
     anna: [07:00 tunneler-starts anna er1, 09:00:40..09:02/10s dial-abandoned-from 4001]
     gw1: [07:00 tunneler-starts gw1 er1, 07:00:01 hosts wiki, 09:00..09:02/10s dial-arrives-from wiki 4001]
-  with: [dial-server-silent unknown 09:00:40-]
-  without: [client-dial-unanswered unknown 09:00:40-]
+  with: [dial-server-silent unknown 09:00:40-09:02]
+  without: [client-dial-unanswered unknown 09:00:40-09:02]
 
 # A wait of less than an hour is routine, unless the host's service fails meanwhile.
 hosted-service-fails:
@@ -177,5 +177,5 @@ effect-is-reported/requests:
       - 09:00:05..09:07/30s subscription-fails ctrl1
       - 09:07:05 control-back ctrl1
       - 09:10..12:00/5m router-runs
-  with: [router-cannot-reach-controller over 09:00:01-09:07:05, "> policy-copy-behind over 09:00:05-09:06:35"]
-  without: [policy-copy-behind over 09:00:05-09:06:35]
+  with: [router-cannot-reach-controller over 09:00:01-09:07:05, '> policy-copy-behind over 09:00:05-09:06:35']
+  without: [policy-copy-behind over 09:00:05-09:07:05]

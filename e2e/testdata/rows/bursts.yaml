@@ -27,8 +27,8 @@ burst-recurs:
       - 09:00..09:30 no-terminator wiki
       - 09:50..10:22/16m no-terminator crm
       - 13:00 tunneler-runs
-  with: [client-dial-no-terminators over 09:00-10:22]
-  without: [client-dial-no-terminators over 09:00-09:30]
+  with: [client-dial-no-terminators unknown 09:00-10:22]
+  without: [client-dial-no-terminators unknown 09:00-09:30]
 
 # Eight dials to another service fail just before the logs end.
 burst-ends-logs:
@@ -62,8 +62,8 @@ burst-differs:
       - 09:00..09:30 no-terminator wiki
       - 10:00 no-terminator crm
       - 13:00 tunneler-runs
-  with: [client-dial-no-terminators over 09:00-09:30]
-  without: [client-dial-no-terminators over 09:00-10:00]
+  with: [client-dial-no-terminators unknown 09:00-09:30]
+  without: [client-dial-no-terminators unknown 09:00-10:00]
 
 # The same dial fails an hour after the outage, shortly before the logs end.
 burst-may-go-on:
@@ -71,7 +71,7 @@ burst-may-go-on:
     anna: [07:00 tunneler-starts anna er1, 09:00..09:30 no-terminator wiki, 10:35 tunneler-runs]
     ben: [07:00 tunneler-starts ben er1, 10:30 no-terminator wiki, 10:35 tunneler-runs]
   with: [dial-nobody-hosts ongoing 09:00- (asks for a log)]
-  without: [client-dial-no-terminators over 09:00-09:30]
+  without: [client-dial-no-terminators unknown 09:00-09:30]
 
 # The only client tries again after half an hour.
 burst-after-pause:
@@ -81,5 +81,5 @@ burst-after-pause:
       - 09:00..09:30 no-terminator wiki
       - 10:00 no-terminator wiki
       - 13:00 tunneler-runs
-  with: [client-dial-no-terminators over 09:00-10:00]
-  without: [client-dial-no-terminators over 09:00-09:30]
+  with: [client-dial-no-terminators unknown 09:00-10:00]
+  without: [client-dial-no-terminators unknown 09:00-09:30]

@@ -14,7 +14,7 @@ wrong-clock:
       - 8769:00 router-starts er1
       - 8769:00..8772:00/1m control-fails ctrl1 x509:_certificate_has_expired_or_is_not_yet_valid
   with: [router-cannot-reach-controller ongoing 09:00-, '> dial-router-disconnected ongoing 09:00-']
-  without: [router-cannot-reach-controller ongoing 09:01-, dial-router-disconnected ongoing 09:00-]
+  without: [router-cannot-reach-controller ongoing 09:01-, dial-router-disconnected over 09:00-09:00]
 
 # A backend refuses a dial every three hours, and then one every minute.
 same-request:
@@ -94,7 +94,7 @@ came-and-went:
   logs:
     er1: [07:00 router-starts er1, 09:00..80:00/2m control-fails ctrl1 connect:_connection_refused]
     er2: [07:00 router-starts er2, 58:00..58:30 router-dial-fails invalid_session, 80:00 router-runs]
-  with: [router-cannot-reach-controller ongoing 09:00-, dial-session-unknown-to-controller over 10:00-10:30]
+  with: [router-cannot-reach-controller ongoing 09:00-, dial-session-unknown-to-controller unknown 10:00-10:30]
   without: [router-cannot-reach-controller ongoing 09:00-, '> dial-session-unknown-to-controller over 10:00-10:30']
 
 # A tunneler's router and its backend refuse connections at the same time.
@@ -150,8 +150,8 @@ later-defect:
 separate-attempts:
   logs:
     anna: [07:00 tunneler-starts anna er1, 09:00 token-unverified, 09:02 token-used]
-  with: [enrol-token-not-known unknown 09:02-, enroll-token-signature-wrong unknown 09:00-]
-  without: [enroll-token-signature-wrong unknown 09:00-, '> enrol-token-not-known unknown 09:02-']
+  with: [enrol-token-not-known unknown 09:02-09:02, enroll-token-signature-wrong unknown 09:00-09:00]
+  without: [enroll-token-signature-wrong unknown 09:00-09:02, '> enrol-token-not-known unknown 09:02-09:02']
 
 later-backend-error:
   logs:
@@ -161,7 +161,7 @@ later-backend-error:
       - 09:10:20..09:20/10s dial-arrives wiki
       - 09:10:20..09:20/10s backend-resets
   with: [host-server-breaks-connections ongoing 09:10:20-, host-server-unreachable over 09:00-09:10]
-  without: [host-server-unreachable ongoing 09:00-, '> host-server-breaks-connections ongoing 09:10:20-']
+  without: [host-server-unreachable unknown 09:00-09:20, '> host-server-breaks-connections unknown 09:10:20-09:20']
 
 # A host cannot reach its router. At another site, a service has no terminators for a while.
 off-the-path:
@@ -195,8 +195,8 @@ exits-for-outage:
       - 09:00 router-disconnected er1
       - 09:01..09:31 circuit-fails wiki
     er1: [09:30 router-starts-alone er1 7, 09:30:30 router-finds-no-controller er1, 09:30:33 router-starts-alone er1 8]
-  with: [dial-egress-offline ongoing 09:00-, '> service-ended-with-error unknown 09:30:30-']
-  without: [dial-egress-offline ongoing 09:00-, service-ended-with-error unknown 09:30:30-]
+  with: [dial-egress-offline ongoing 09:00-, '> service-ended-with-error unknown 09:30:30-09:30:30']
+  without: [dial-egress-offline ongoing 09:00-, service-ended-with-error unknown 09:30:30-09:30:30]
 
 same-handshake:
   logs:

@@ -3,13 +3,13 @@ started-again:
   logs:
     ctrl1: [09:00 controller-starts ctrl1, 09:00:01 controller-port-in-use, 09:10 starts-alone ctrl1, 09:11..09:30 controller-runs]
   with: [port-in-use over 09:00:01-09:10]
-  without: [port-in-use unknown 09:00:01-]
+  without: [port-in-use unknown 09:00:01-09:00:01]
 
 data-replaced:
   logs:
     ctrl1: [07:00 starts-alone ctrl1, 09:00 skips-write, 09:30 imports, 09:31..09:50 controller-runs]
   with: [apply-decode-failed over 09:00-09:30]
-  without: [apply-decode-failed unknown 09:00-]
+  without: [apply-decode-failed unknown 09:00-09:00]
 
 data-returned:
   logs:
@@ -27,7 +27,7 @@ serves-again:
   logs:
     ctrl1: [09:00 finds-corruption ctrl1, 09:30 starts-alone ctrl1, 09:31..09:50 controller-runs]
   with: [database-corrupt over 09:00-09:30]
-  without: [database-corrupt unknown 09:00-]
+  without: [database-corrupt unknown 09:00-09:00]
 
 stores-again:
   logs:
@@ -58,20 +58,20 @@ router-admitted:
   logs:
     er1: [07:00 router-starts er1, 09:00 router-cannot-renew, 09:29 router-stops, 09:30 router-starts er1, 09:50 router-runs]
   with: [router-certificate-expired-for-renewal over 09:00-09:30]
-  without: [router-certificate-expired-for-renewal unknown 09:00-]
+  without: [router-certificate-expired-for-renewal unknown 09:00-09:00]
 
 member-retired:
   logs:
     ctrl1: [07:00 starts-as-member ctrl1, 07:00:05 elected, 09:30 removes ctrl2, 09:35 adds ctrl9 ctrl9, 09:36..09:50 controller-runs]
     ctrl2: [07:00 starts-as-member ctrl2, 09:00 skips-write, 09:29:50 controller-stops]
   with: [apply-decode-failed over 09:00-09:30]
-  without: [apply-decode-failed unknown 09:00-]
+  without: [apply-decode-failed unknown 09:00-09:00]
 
 caught-up:
   logs:
     ctrl2: [07:00 starts-as-member ctrl2, 08:00 applies 900 CreateA, 08:59 controller-stops, 09:00 starts-as-member ctrl2, 09:00:05 lacks-entries 40, 09:01 applies 901 CreateA, 09:30 applies 902 CreateA]
   with: [raft-log-lost over 09:00:05-09:01]
-  without: [raft-log-lost unknown 09:00:05-]
+  without: [raft-log-lost unknown 09:00:05-09:00:05]
 
 index-passed:
   logs:
@@ -83,7 +83,7 @@ cluster-id-gone:
   logs:
     ctrl1: [07:00 starts-alone ctrl1, 09:00 other-cluster ctrl2, 09:30 peer-connected ctrl2, 09:31..09:50 controller-runs]
   with: [cluster-id-mismatch over 09:00-09:30]
-  without: [cluster-id-mismatch unknown 09:00-]
+  without: [cluster-id-mismatch unknown 09:00-09:00]
 
 reached-again:
   logs:

@@ -7,7 +7,7 @@ router-retired:
       12:00 controller-runs]
     er2: [07:01 router-starts er2, 09:00 router-stops]
   with: []
-  without: [dial-router-disconnected over 09:00-09:00]
+  without: [dial-router-disconnected unknown 09:00-09:00]
 
 # A router is shut down for good, and dials keep working.
 stop-without-victim:
@@ -16,7 +16,7 @@ stop-without-victim:
     er2: [07:01 router-starts er2, 09:00 router-stops]
     anna: [08:00..12:00/5m tunnel-works wiki]
   with: []
-  without: [dial-router-disconnected unknown 09:00-]
+  without: [dial-router-disconnected unknown 09:00-09:00]
 
 # A client loses access to a service, whose only router is then shut down and deleted.
 service-retired:
@@ -26,4 +26,4 @@ service-retired:
     er2: [07:01 router-starts er2, 09:00 router-stops]
     anna: [07:00 tunneler-starts anna er1, 07:03 intercepts wiki, 08:55 service-unavailable wiki, 12:00 tunneler-runs]
   with: []
-  without: [service-withdrawn unknown 08:55-]
+  without: [service-withdrawn unknown 08:55-08:55]

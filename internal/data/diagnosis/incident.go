@@ -150,8 +150,24 @@ func (i *Interruptions) Merge(o *Interruptions) *Interruptions {
 	}
 }
 
-// Past reports whether d has recovered or is stale.
-func (d *Diagnosis) Past() bool { return d.Status == Resolved || d.Stale }
+// A Silence is what it means that failed requests have stopped without a success. Their status is then unknown.
+type Silence int
+
+// The meanings.
+const (
+	NoSilence     Silence = iota
+	AwaitsSuccess         // a log would show a success, so the fault counts until it is stale
+	Lapsed                // no log would, so it counts only in the periods in which it failed
+)
+
+// IsCurrent reports whether d is neither resolved nor stale.
+func (d *Diagnosis) IsCurrent() bool { return d.Status != Resolved && !d.Stale }
+
+// HasCeased reports whether d is resolved or has lapsed. It is then told in the past tense.
+func (d *Diagnosis) HasCeased() bool { return d.Status == Resolved || d.Silence == Lapsed }
+
+// Past reports whether d has ceased or is stale, so that its plan repairs nothing.
+func (d *Diagnosis) Past() bool { return d.HasCeased() || d.Stale }
 
 // Alarming reports whether d is a problem, as opposed to information or a transient event.
 func (d *Diagnosis) Alarming() bool {
@@ -194,10 +210,10 @@ func (d *Diagnosis) FailingServices() []string {
 }
 
 // Reaches reports whether d was, or may have been, present at or after a time. Critical damage that is logged once
-// lasts until the logs show its repair.
+// lasts until the logs show its repair, and so do requests whose success they would show.
 func (d *Diagnosis) Reaches(since time.Time) bool {
-	isUnrepairedDamage := d.Status == UnknownStatus && d.Severity == Critical && !d.Stale
-	if d.Status == Ongoing || isUnrepairedDamage {
+	isUnrepaired := d.Severity == Critical && d.Silence != Lapsed || d.Silence == AwaitsSuccess
+	if d.Status == Ongoing || d.IsCurrent() && isUnrepaired {
 		return true
 	}
 	if d.Last.IsZero() || !d.Last.Before(since) {
@@ -212,7 +228,7 @@ func (r *Result) Incidents() (current, earlier []*Diagnosis) {
 	for i := range r.Diagnoses {
 		switch d := &r.Diagnoses[i]; {
 		case !d.Alarming() || d.Role == Consequence && r.hasCause(d):
-		case !d.Past():
+		case d.IsCurrent():
 			current = append(current, d)
 		default:
 			earlier = append(earlier, d)

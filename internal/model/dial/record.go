@@ -26,7 +26,7 @@ func (n *Network) Record(service string) diagnosis.ServiceRecord {
 	d, failures := n.newDial(service)
 	r := diagnosis.ServiceRecord{
 		Service: d.Service, Worked: summarize(d.successes), Failed: summarize(failures), KnownBy: "name",
-		ShowsSuccess: len(d.successes) > 0 || n.wouldShowSuccess(d), IdleSeconds: int(unusualIdleness(d).Seconds()),
+		ShowsSuccess: n.wouldShowSuccess(d), IdleSeconds: int(unusualIdleness(d).Seconds()),
 		Routers: generic.Map(n.terminatingRouters(d), n.routers.NodeName), Terminators: len(n.hostingOf(service).live),
 	}
 	if n.names.Services.IDOf[d.Service] != "" {
@@ -56,9 +56,19 @@ func summarize(dials []*observation) diagnosis.DialCount {
 	return c
 }
 
-// wouldShowSuccess reports whether circuit events, the logs of all hosts of a service, or those of as many routers as
-// the logs name, show the successes of other services.
+// ShowsSuccess reports whether a successful dial of a service would be in the logs.
+func (n *Network) ShowsSuccess(service string) bool {
+	d, _ := n.newDial(service)
+	return n.wouldShowSuccess(d)
+}
+
+// wouldShowSuccess reports whether the logs have a success of d, or circuit events, the logs of all its hosts or those
+// of as many routers as the logs name show the successes of other services.
 func (n *Network) wouldShowSuccess(d *Dial) bool {
+	if len(d.successes) > 0 {
+		return true
+	}
+
 	succeedsAt := func(step dialstep.Step) func(*processLog) bool {
 		return func(l *processLog) bool {
 			return l.steps[step] && slices.ContainsFunc(l.observations, func(o *observation) bool { return o.ok })

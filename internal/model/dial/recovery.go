@@ -78,8 +78,6 @@ type ServiceRecovery struct {
 	Dialed time.Time
 	// At is the first sign of a recovery, or zero. It precedes Dialed if the missing terminator or router came back.
 	At time.Time
-	// IsAwaited is set if there is no such sign, although the logs would show one, as they did before the failures.
-	IsAwaited bool
 }
 
 // RecoveryOf returns whether and when a service worked again after the failures from one time to another.
@@ -112,12 +110,6 @@ func (n *Network) RecoveryOf(service string, from, last time.Time) (rec ServiceR
 	if !n.leftBackendFailing(service, from, last) {
 		rec.At = firstKnown(rec.Dialed, n.nextRepair(r.service, reason, failures))
 	}
-
-	if reason == dialreason.NobodyHosts && len(signs) == 0 {
-		signs = n.hostingOf(r.service).hostedAt
-	}
-	workedOnlyBefore := len(signs) > 0 && signs[len(signs)-1].Sub(last) < event.Simultaneous
-	rec.IsAwaited = rec.At.IsZero() && workedOnlyBefore
 	return rec
 }
 

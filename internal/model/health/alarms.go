@@ -55,7 +55,7 @@ var alarms = table.New([]table.Row[*Retries, []Problem]{
 // A backlog holds the episodes of one subject that no row has taken yet.
 type backlog struct {
 	*Retries
-	subject  Subject
+	subject  Target
 	episodes []Outage // in order
 	isolated []Outage // the episodes that the table bursts has set aside
 	total    int      // how many episodes the subject has, taken or not

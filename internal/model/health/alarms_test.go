@@ -67,7 +67,7 @@ func newRetries(failures string, setups ...setup) Retries {
 		for _, m := range lines {
 			m.Count = 1
 		}
-		r.Subjects, r.Lines = append(r.Subjects, Subject{Lines: lines}), append(r.Lines, lines...)
+		r.Subjects, r.Lines = append(r.Subjects, Target{Lines: lines}), append(r.Lines, lines...)
 	}
 	slices.SortFunc(r.Lines, event.ByTime)
 	for _, apply := range setups {

@@ -8,12 +8,14 @@ import (
 	"zlog/internal/data/event"
 )
 
-// A Course is how a finding went: when it occurred, and whether it is over. Its fields are those of a Diagnosis.
+// A Course is how a finding went: when it occurred, and whether it is over. Its fields are those of a Diagnosis. Only
+// this package sets its status.
 type Course struct {
-	Status      diagnosis.Status
+	status      diagnosis.Status
 	From, Until diagnosis.Time
 	Occurrences []diagnosis.Occurrence
-	Stale       bool
+	stale       bool
+	Silence     diagnosis.Silence
 	Pattern     diagnosis.Pattern
 }
 
@@ -28,7 +30,7 @@ const staleAfter = day
 const maxBriefPerDay = 4
 
 // Undated returns the course of a finding whose lines show neither a time nor a recovery.
-func Undated() Course { return Course{Status: diagnosis.UnknownStatus} }
+func Undated() Course { return Course{status: diagnosis.UnknownStatus} }
 
 // Counted returns the course of a message whose lines were only counted, in a log that ends at end. lines is a period
 // in which it repeated. If that is a new problem, it is ongoing until three lines are overdue, and over after ten.
@@ -55,11 +57,22 @@ func Counted(lines event.Run, isProblem bool, end time.Time) Course {
 
 // Explained returns the course of a failed check that explains c. The check fails now, so it has no end.
 func (c *Course) Explained() Course {
-	return Course{Status: c.Status, From: c.From, Occurrences: slices.Clone(c.Occurrences)}
+	return Course{status: c.status, From: c.From, Occurrences: slices.Clone(c.Occurrences)}
 }
 
-// Past reports whether c has recovered or is stale.
-func (c *Course) Past() bool { return c.Status == diagnosis.Resolved || c.Stale }
+// Status returns whether c is over.
+func (c *Course) Status() diagnosis.Status { return c.status }
+
+// IsStale reports whether the status of c is unknown, and the logs have gone on for a day without it.
+func (c *Course) IsStale() bool { return c.stale }
+
+// HasCeased reports whether c is resolved or has lapsed.
+func (c *Course) HasCeased() bool {
+	return c.status == diagnosis.Resolved || c.Silence == diagnosis.Lapsed
+}
+
+// Past reports whether c has ceased or is stale.
+func (c *Course) Past() bool { return c.HasCeased() || c.stale }
 
 // Duration returns the total time that the occurrences cover.
 func (c *Course) Duration() time.Duration { return diagnosis.TotalDuration(c.Occurrences) }
@@ -78,13 +91,13 @@ func (c *Course) IsBrief(limit time.Duration, end time.Time) (brief, tooSoon boo
 		}
 	}
 
-	tooSoon = c.Status != diagnosis.Resolved || end.Sub(c.Until.Time) < event.Settled
+	tooSoon = c.status != diagnosis.Resolved || end.Sub(c.Until.Time) < event.Settled
 	return !tooSoon, tooSoon
 }
 
 // Age marks c as stale if nothing shows a recovery, but the log of each of its lines continues for a day without it.
 func (c *Course) Age(lines []*event.Match, endOf func(node string) time.Time) {
-	c.Stale = c.Status == diagnosis.UnknownStatus && !slices.ContainsFunc(lines,
+	c.stale = c.status == diagnosis.UnknownStatus && !slices.ContainsFunc(lines,
 		func(m *event.Match) bool { return m.At.IsZero() || endOf(m.Node).Sub(m.LastAt) < staleAfter })
 }
 
@@ -102,7 +115,7 @@ func (c *Course) SetExactOccurrences(all []diagnosis.Occurrence) {
 
 func (c *Course) setOccurrences(window time.Duration, places [][]diagnosis.Occurrence) {
 	c.Occurrences = nil
-	c.Status = ""
+	c.status = ""
 	all := slices.Concat(places...)
 	if len(all) == 0 {
 		return
@@ -123,7 +136,7 @@ func (c *Course) setOccurrences(window time.Duration, places [][]diagnosis.Occur
 			status = worseStatus(status, place[n-1].Status)
 		}
 	}
-	c.Status = status
+	c.status = status
 
 	last := c.Occurrences[len(c.Occurrences)-1]
 	for _, o := range c.Occurrences {
@@ -133,7 +146,7 @@ func (c *Course) setOccurrences(window time.Duration, places [][]diagnosis.Occur
 	}
 	c.From = last.From
 	c.Until = last.Until
-	c.Status = last.Status
+	c.status = last.Status
 }
 
 // LastSeenIn makes the last of some lines in each occurrence its last failure. Unless mayShorten is set, it only
@@ -166,7 +179,15 @@ func (c *Course) EndOccurrences() {
 		c.From = o.From
 		c.Until = o.Until
 	}
-	c.Status = diagnosis.Resolved
+	c.status = diagnosis.Resolved
+}
+
+// EndAt records that the last occurrence of c ended at a time.
+func (c *Course) EndAt(until diagnosis.Time) {
+	c.Occurrences = slices.Clone(c.Occurrences)
+	last := &c.Occurrences[len(c.Occurrences)-1]
+	last.Status, last.Until = diagnosis.Resolved, until
+	c.status, c.Until = diagnosis.Resolved, until
 }
 
 // Reopen makes c ongoing if one of its effects, which is ongoing, last showed so soon after the end of c that c may not
@@ -181,20 +202,20 @@ func (c *Course) Reopen(effect time.Time) bool {
 	last := &c.Occurrences[n-1]
 	last.Status = diagnosis.Ongoing
 	last.Until = diagnosis.Time{}
-	c.Status = last.Status
+	c.status = last.Status
 	c.From = last.From
 	c.Until = last.Until
-	c.Stale = false
+	c.stale, c.Silence = false, diagnosis.NoSilence
 	return true
 }
 
 // Doubt records that the input is too short to show that c is ongoing.
 func (c *Course) Doubt() {
-	if c.Status != diagnosis.Ongoing {
+	if c.status != diagnosis.Ongoing {
 		return
 	}
 
-	c.Status = diagnosis.UnknownStatus
+	c.status = diagnosis.UnknownStatus
 	for i := range c.Occurrences {
 		if c.Occurrences[i].Status == diagnosis.Ongoing {
 			c.Occurrences[i].Status = diagnosis.UnknownStatus
@@ -205,7 +226,7 @@ func (c *Course) Doubt() {
 // extend extends o with p, which starts no earlier.
 func extend(o *diagnosis.Occurrence, p diagnosis.Occurrence) {
 	if p.Last.After(o.Last.Time) {
-		o.Last = p.Last
+		o.Last, o.FellSilent = p.Last, p.FellSilent
 	}
 	o.Status = worseStatus(o.Status, p.Status)
 	if o.Status != diagnosis.Resolved {

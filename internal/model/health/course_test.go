@@ -36,8 +36,8 @@ func TestSetOccurrences_MergesPlaces(t *testing.T) {
 		}) {
 			t.Errorf("%s: occurrences = %v, want %v", name, d.Occurrences, tc.want)
 		}
-		if last := tc.want[len(tc.want)-1]; d.Status != last.Status || d.From != last.From || d.Until != last.Until {
-			t.Errorf("%s: %s from %v until %v, want %v", name, d.Status, d.From, d.Until, last)
+		if last := tc.want[len(tc.want)-1]; d.status != last.Status || d.From != last.From || d.Until != last.Until {
+			t.Errorf("%s: %s from %v until %v, want %v", name, d.status, d.From, d.Until, last)
 		}
 	}
 }
@@ -50,7 +50,7 @@ func TestCourse_Status(t *testing.T) {
 		if c.SetOccurrences(places...); end {
 			c.EndOccurrences()
 		}
-		return show(c.Status, since(c.From.Time)+"-"+since(c.Until.Time), c.Past())
+		return show(c.status, since(c.From.Time)+"-"+since(c.Until.Time), c.Past())
 	}
 	check(t, []row{
 		{"no occurrences", course(false), "- false"},
@@ -86,7 +86,7 @@ func courseOf(all ...diagnosis.Occurrence) *Course {
 
 func TestCounted(t *testing.T) {
 	status := func(isProblem bool, end float64) diagnosis.Status {
-		return Counted(event.Run{From: minute(0), Last: minute(10), Count: 11}, isProblem, minute(end)).Status
+		return Counted(event.Run{From: minute(0), Last: minute(10), Count: 11}, isProblem, minute(end)).status
 	}
 	check(t, []row{
 		{"until three lines are overdue", status(true, 12), "ongoing"},
@@ -114,12 +114,12 @@ func TestCourse_IsBrief(t *testing.T) {
 }
 
 func TestCourse_Revisions(t *testing.T) {
-	reopened := func(c *Course, effect float64) string { return show(c.Reopen(minute(effect)), c.Status) }
+	reopened := func(c *Course, effect float64) string { return show(c.Reopen(minute(effect)), c.status) }
 	doubted := func(c *Course) any { c.Doubt(); return showCourse(*c) }
 	isStale := func(status diagnosis.Status, end float64) bool {
-		c := Course{Status: status}
+		c := Course{status: status}
 		c.Age(linesAt(0), func(string) time.Time { return minute(end) })
-		return c.Stale
+		return c.stale
 	}
 	check(t, []row{
 		{"an ongoing effect just after its end", reopened(courseOf(resolvedAt(0, 5)), 8), "true ongoing"},

@@ -9,8 +9,8 @@
 //     The type Outage holds any period of failures, whether or not it has been judged.
 //   - A burst is at most two minutes of failures near an outage. The table bursts decides whether it counts.
 //     One that does not is isolated. A few failed requests with no outage near them are stray.
-//   - An incident is the outages, on any nodes, that have one cause. The table endings decides whether it is over,
-//     for a diagnosis and for a comparison with a saved report alike.
+//   - An incident is the outages, on any nodes, that have one cause. It has the worst status of its subjects, which
+//     the table statuses decides, for a diagnosis and for a comparison with a saved report alike.
 //
 // Four more terms name the forms that its input and output take:
 //
@@ -22,7 +22,6 @@
 // It owns these facts:
 //
 //   - When a connection was up: Node.Connections and History.RaftSpans (Replay).
-//   - The status of an incident: Diagnosis.Status. Package judge supplies the failures and successes of one candidate,
-//     and package link groups the outages. Only judge/rule.go, for a cluster's disruption, and divide/failures.go, for
-//     the part before a cut, set the status of an occurrence themselves.
+//   - The status of a subject, an incident and a finding: Fate and Course, whose status no other package can set.
+//     Package judge supplies the failures and successes of one candidate, and package link names the subjects.
 package health

@@ -239,6 +239,7 @@ func (e *Outage) Occurrence() diagnosis.Occurrence {
 	default:
 		o.Until.Time = e.Until
 		o.Status = diagnosis.Resolved
+		o.FellSilent = e.End == Silence
 	}
 	return o
 }

@@ -4,7 +4,16 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+)
+
+const (
+	// MinSilence is longer than the slowest steady retries, which are five minutes apart.
+	MinSilence   = 8 * time.Minute
+	minAttempts  = 8  // that establish a pace
+	missedTurns  = 10 // after which failures at a steady pace have stopped
+	certainTurns = 20 // likewise at any pace
 )
 
 // A pace is the rhythm of some failures.
@@ -22,18 +31,86 @@ func (p pace) overdue() time.Duration {
 	return max(MinSilence, missedTurns*p.mean, 2*p.longest)
 }
 
-// Reported is what a saved report keeps of the pace of some failures.
-type Reported struct {
-	Lines int
-	Span  time.Duration
+// A Pace says when the next failure of a subject is overdue. The zero value is for a subject without attempts.
+type Pace struct {
+	isSet bool
+	// The silence after which the failures have stopped, and that after which they are no longer current. Either is 0
+	// if no silence is enough.
+	stop, pause time.Duration
+	nextRetry   time.Time // the latest time at which a node that is backing off would try again
 }
 
-// Overdue returns the silence after which the failures have stopped. One attempt may leave several lines, so it is
-// longer than for known attempts.
-func (r Reported) Overdue() time.Duration { return max(event.Settled, r.pace().overdue()) }
+// ReportedPace returns the pace of some lines of which a saved report keeps only the number and the span. One attempt
+// may leave several lines, so a longer silence is needed than for known attempts.
+func ReportedPace(lines int, span time.Duration) Pace {
+	p := pace{attempts: lines, span: span, mean: span / time.Duration(max(1, lines-1))}
+	out := Pace{isSet: true}
+	if p.isSteady() {
+		out.stop = max(event.Settled, p.overdue())
+	}
+	return out
+}
 
-func (r Reported) pace() pace {
-	return pace{attempts: r.Lines, span: r.Span, mean: r.Span / time.Duration(max(1, r.Lines-1))}
+// paceOfSymptoms returns the pace of the symptoms that repeat. The first is the lead.
+func paceOfSymptoms(all []Symptom) Pace {
+	out := Pace{isSet: true}
+	var lines []*event.Match
+	isRetried, hasEnded := false, true
+	for _, s := range all {
+		if s.Repeats || paceOf(s.Lines).attempts >= minAttempts {
+			lines = append(lines, s.Lines...)
+		}
+		out.nextRetry = event.Later(out.nextRetry, s.nextRetry())
+		isRetried = isRetried || !s.OnDemand
+		endsWithLead := all[0].FellSilent && s.Last.Sub(all[0].Last.Time) <= LateFailure
+		hasEnded = hasEnded && (s.Status == diagnosis.Resolved || endsWithLead)
+	}
+	if hasEnded { // each has been judged by its own pace
+		return Pace{isSet: true, stop: -1}
+	}
+
+	p, floor := paceOf(lines), LateFailure
+	switch {
+	case p.attempts < 2:
+	case !p.isSteady() && isRetried: // a burst has no pace
+		out.stop = max(2*event.Related, certainTurns*p.mean)
+	case !p.isSteady():
+		out.stop = max(event.Related/2, certainTurns*p.mean)
+	case !isRetried && p.attempts < certainTurns: // a few requests say little about when a user makes the next
+		out.stop = max(p.overdue(), certainTurns*p.mean)
+	default:
+		out.stop = p.overdue()
+	}
+
+	if isRetried {
+		floor = backoffGap
+	}
+	if p.attempts >= minAttempts {
+		out.pause = max(floor, certainTurns*p.mean, 2*p.longest)
+	}
+	return out
+}
+
+// nextRetry returns when a retry of s would be overdue, or the zero time. Its pauses may be doubling.
+func (s Symptom) nextRetry() time.Time {
+	if s.OnDemand || s.Status == diagnosis.Resolved {
+		return time.Time{}
+	}
+	p := paceOf(s.Lines)
+	return p.last.Add(max(event.Nearby, p.longest*5/2))
+}
+
+// Overdue returns the silence after which the failures have stopped.
+func (p Pace) Overdue() time.Duration { return p.stop }
+
+// hasStopped reports whether failures that repeated have missed so many turns that they must have stopped.
+func (p Pace) hasStopped(last, end time.Time) bool { return p.isSilentFor(p.stop, last, end) }
+
+// hasPaused reports whether they have missed too many turns to be called current.
+func (p Pace) hasPaused(last, end time.Time) bool { return p.isSilentFor(p.pause, last, end) }
+
+func (p Pace) isSilentFor(silence time.Duration, last, end time.Time) bool {
+	return silence != 0 && end.Sub(last) > silence && end.After(p.nextRetry)
 }
 
 // UsualPause returns the pause between two attempts that would be nothing unusual for some lines, or 0 if they are

@@ -136,7 +136,7 @@ func poissonTail(mean float64, n int) float64 {
 }
 
 // requestSuccesses returns when the requests of one subject succeeded. logged is false if the log would not show that.
-func (r *Retries) requestSuccesses(s Subject) (times []time.Time, logged bool) {
+func (r *Retries) requestSuccesses(s Target) (times []time.Time, logged bool) {
 	if r.Provable && !r.NeverSucceeds {
 		times, _ = r.Dials.RouteSuccesses(s.Lines) // such as a terminator that another controller created
 		return slices.SortedFunc(slices.Values(slices.Concat(s.Successes, times)), time.Time.Compare), true

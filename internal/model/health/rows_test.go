@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"zlog/internal/base/table"
+	"zlog/internal/data/diagnosis"
 )
 
 func TestRows_AreExplainedToOperators(t *testing.T) {
@@ -18,7 +19,7 @@ func TestRows_AreExplainedToOperators(t *testing.T) {
 	names := slices.Concat(
 		each(alarms, func(r table.Row[*Retries, []Problem]) any { return r.Name }),
 		each(bursts, func(r table.Row[burst, bool]) any { return r.Name }),
-		each(endings, func(r table.Row[*Incident, ending]) any { return r.Name }))
+		each(statuses, func(r table.Row[*Fate, diagnosis.Status]) any { return r.Name }))
 	rest := string(page)
 	for _, name := range names {
 		var found bool

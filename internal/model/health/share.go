@@ -20,7 +20,7 @@ type Share struct {
 // Leading returns the course of a finding that leads some incidents, which must be in order, and is reported with one
 // of them. If they return on a schedule, since is the start of the first.
 func (c Course) Leading(led []Share, reported Outcome, since time.Time) Course {
-	out := Course{Status: reported.Status, From: reported.From, Until: reported.Until, Pattern: c.Pattern}
+	out := Course{status: reported.Status, From: reported.From, Until: reported.Until, Pattern: c.Pattern}
 	for _, s := range led {
 		if s.keepsOwnOccurrences() {
 			out.Occurrences = append(out.Occurrences, s.Own...)
@@ -30,11 +30,12 @@ func (c Course) Leading(led []Share, reported Outcome, since time.Time) Course {
 		}
 	}
 
-	if !since.IsZero() && out.Status == diagnosis.Ongoing {
+	if !since.IsZero() && out.status == diagnosis.Ongoing {
 		out.Pattern = diagnosis.Periodic
 		out.From.Time = since
 	}
-	out.Stale = (c.Stale || reported.Stale) && out.Status == diagnosis.UnknownStatus
+	out.stale = (c.stale || reported.Stale) && out.status == diagnosis.UnknownStatus
+	out.Silence = reported.Silence()
 	return out
 }
 
@@ -49,6 +50,12 @@ func (s Share) keepsOwnOccurrences() bool {
 		return true
 	}
 	return len(s.Own) == 1 && s.Incident.From.Equal(last.From.Time) && s.Incident.Until.Equal(last.Until.Time)
+}
+
+// During returns c with the status of one of its incidents.
+func (c Course) During(o Outcome) Course {
+	c.status, c.Silence = o.Status, o.Silence()
+	return c
 }
 
 // Following returns the course of a finding that is only a consequence in some incidents, and is reported with one of
@@ -68,7 +75,10 @@ func (c Course) Following(shares []Share, reported Outcome) Course {
 	if !slices.EqualFunc(all, c.Occurrences, func(a, b diagnosis.Occurrence) bool { return a.Status == b.Status }) {
 		c.SetOccurrences(all)
 	}
-	c.Stale = (c.Stale || reported.Stale) && c.Status == diagnosis.UnknownStatus
+	c.stale = (c.stale || reported.Stale) && c.status == diagnosis.UnknownStatus
+	if c.status == diagnosis.UnknownStatus {
+		c.Silence = reported.Silence()
+	}
 	return c
 }
 

@@ -8,7 +8,7 @@ import (
 )
 
 func showCourse(c Course) any {
-	return show(c.Status, since(c.From.Time), each(c.Occurrences, showOccurrence), c.Pattern, c.Stale)
+	return show(c.status, since(c.From.Time), each(c.Occurrences, showOccurrence), c.Pattern, c.stale)
 }
 
 func ongoingSince(from float64) diagnosis.Occurrence {

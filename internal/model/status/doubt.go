@@ -1,6 +1,7 @@
 package status
 
 import (
+	"fmt"
 	"time"
 
 	"zlog/internal/data/event"
@@ -46,24 +47,13 @@ func (s Service) doubt(hist *history.History, since time.Time) *Doubt {
 
 	for _, part := range hist.Parts() {
 		dials := part.Dials
-		proof := s.proof(dials, since)
-		line, wait := dials.PendingDial(s.Name)
-		if line == nil && proof.Doubt == dial.MayTimeOut {
-			line, wait = proof.Line, dials.WaitFor(proof.Line)
-		}
-
-		switch {
-		case line != nil:
-			says := "A dial to " + s.Name + " reached its host, and has not failed so far"
+		if line, wait := dials.PendingDial(s.Name); line != nil {
+			says := fmt.Sprintf(doubts[dial.MayTimeOut], s.Name)
 			return &Doubt{Service: s.Name, Line: line, Says: says, IsPending: true, Wait: wait}
-		case proof.Doubt == dial.IsReset:
-			says := "A backend connection broke after each of the last dials to " + s.Name
-			return &Doubt{Service: s.Name, Line: proof.Reset, Says: says}
-		case proof.Doubt == dial.OtherPort:
-			return &Doubt{Service: s.Name, Line: proof.Line, Says: "A dial to another port of " + s.Name + " succeeded"}
-		case proof.Doubt == dial.OthersWorked:
-			says := "A dial to " + s.Name + " succeeded, but so did some during the failures"
-			return &Doubt{Service: s.Name, Line: proof.Line, Says: says}
+		}
+		if sign := s.stateIn(part.History, since); sign.IsPending() {
+			isPending := dials.ProofOf(s.Name, s.failedSince(dials, since)).Doubt == dial.MayTimeOut
+			return &Doubt{s.Name, sign.Line, sign.Says, isPending, dials.WaitFor(sign.Line)}
 		}
 	}
 	return nil

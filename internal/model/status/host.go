@@ -1,6 +1,7 @@
 package status
 
 import (
+	"cmp"
 	"time"
 
 	"zlog/internal/data/event"
@@ -22,19 +23,29 @@ func (h Host) stateIn(hist *history.History, since time.Time) (state subject.Sig
 		if failure := hist.Dials.LastFailure(s.Name); failure != nil && failure.Node == h.Node {
 			failed.Last = event.Later(since, failure.LastAt)
 		}
-
-		if proof := hist.Dials.ProofOf(s.Name, failed); proof.Holds() {
-			says := "A dial to " + s.Name + " succeeded through " + h.Node
-			state = later(state, subject.Works(proof.Line, says))
-		} else if line := hist.Dials.Withdrawal(h.Node, s.Name); line != nil && line.At.After(since) {
-			state = later(state, subject.Works(line, h.Node+" stopped hosting "+s.Name))
-		}
-	}
-
-	if n := hist.Node(h.Node); state.Line == nil && n != nil && n.LastLifetime() != nil {
-		if stop := n.LastLifetime().Shutdown(); stop != nil && stop.At.After(since) {
-			return subject.Works(stop, h.Node+" was shut down")
-		}
+		state = later(state, HostAfter(hist, s.Name, failed))
 	}
 	return state
+}
+
+// HostAfter returns what became of the host of some failed dials of a service, or the zero Sign.
+func HostAfter(hist *history.History, service string, failed dial.Failed) subject.Sign {
+	since := cmp.Or(failed.From, failed.Last)
+	if proof := hist.Dials.ProofOf(service, failed); proof.Holds() {
+		return subject.Works(proof.Line, "A dial to "+service+" succeeded through "+failed.Host)
+	}
+	if line := hist.Dials.Withdrawal(failed.Host, service); line != nil && line.At.After(since) {
+		return subject.Retires(line, failed.Host+" stopped hosting "+service)
+	}
+	return ShutdownAfter(hist, failed.Host, failed.Last)
+}
+
+// ShutdownAfter returns the sign that the last process of a node was shut down after a time, or the zero Sign.
+func ShutdownAfter(hist *history.History, node string, since time.Time) subject.Sign {
+	if n := hist.Node(node); n != nil && n.LastLifetime() != nil {
+		if stop := n.LastLifetime().Shutdown(); stop != nil && stop.At.After(since) {
+			return subject.Retires(stop, node+" was shut down")
+		}
+	}
+	return subject.Sign{}
 }

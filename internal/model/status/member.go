@@ -146,3 +146,30 @@ func ownState(hist *history.History, n *nodes.Node, since time.Time) subject.Sig
 }
 
 func isUp(s *health.Span) bool { return s.State == connection.Up }
+
+// SignAfter returns the sign that the member works at the end of the logs, after an outage that began at a time and
+// that it noticed at another, or the zero Sign. An idle cluster applies no entries, so its first work is enough.
+func (m Member) SignAfter(hist *history.History, since, noticed time.Time) subject.Sign {
+	state, node := Of(hist, m, since), hist.Node(m.Name)
+	if state.Condition == subject.Working {
+		return state
+	}
+	if state.Condition != subject.Unknown || node == nil {
+		return subject.Sign{}
+	}
+
+	isFresh := func(at time.Time) bool { // much later, the work of the same process says nothing
+		l := node.LifetimeAt(at)
+		return at.Sub(noticed) <= event.Nearby || l != nil && l.From().After(noticed)
+	}
+	for _, line := range node.MatchesBetween(noticed, nodes.Never) {
+		if raftlog.GainsLeader(line) && isFresh(line.At) {
+			return subject.Works(line.Quotable(), "")
+		}
+	}
+	connects := func(s *health.Span) bool { return isFresh(s.Time) }
+	if line := FirstUp(hist, node, hist.RaftSpans(node).After(noticed), connects); line != nil {
+		return subject.Works(line, "")
+	}
+	return subject.Sign{}
+}

@@ -42,7 +42,7 @@ func OfAll(hist *history.History, subjects []Subject, since time.Time) (t Tally)
 		}
 
 		switch state := Of(hist, indexed, since); state.Condition {
-		case subject.Working:
+		case subject.Working, subject.Retired:
 			t.Working = append(t.Working, state)
 		case subject.Failing:
 			t.Failing = append(t.Failing, state)

@@ -1,7 +1,6 @@
 package status_test
 
 import (
-	"slices"
 	"testing"
 
 	"zlog/internal/data/diagnosis"
@@ -113,17 +112,6 @@ func TestOf_Connection(t *testing.T) {
 		row{"the client authenticates", "anna: 09:05 tunneler-starts anna er1", "works 09:05: anna authenticated"},
 		row{"another client does", "ben: 09:05 tunneler-starts ben er1", ""},
 	)
-}
-
-func TestControlChannels_ListsEachControllerOnce(t *testing.T) {
-	hist := analysistest.Analyze(t, "er1: 09:00 control-lost ctrl1, 09:05 control-back ctrl1, 09:06 link-back er2").History
-	want := []status.Subject{status.Connection{Kind: diagnosis.ControlChannel, From: "er1", To: "ctrl1"}}
-	if got := status.ControlChannels(hist, "er1"); !slices.Equal(got, want) {
-		t.Errorf("got %v, want %v", got, want)
-	}
-	if got := status.ControlChannels(hist, "er2"); got != nil {
-		t.Errorf("got %v for a router without a log", got)
-	}
 }
 
 func TestOf_Process(t *testing.T) {

@@ -3,6 +3,7 @@
 package subject
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 	"sort"
@@ -19,6 +20,7 @@ const (
 	Unknown Condition = iota
 	Working
 	Failing
+	Retired // it was deleted, removed or shut down, so no return is due
 )
 
 // A Sign is a line that shows how a subject is. One whose condition is Unknown shows an attempt at a recovery, such as
@@ -35,6 +37,9 @@ func Works(line *event.Match, says string) Sign { return Sign{Working, line.At, 
 
 // Fails returns the sign that a line shows a subject to fail.
 func Fails(line *event.Match, says string) Sign { return Sign{Failing, line.LastAt, line, says} }
+
+// Retires returns the sign that a line shows a subject to be gone for good.
+func Retires(line *event.Match, says string) Sign { return Sign{Retired, line.At, line, says} }
 
 // IsPending reports whether s shows an attempt at a recovery that has yet to prove itself.
 func (s Sign) IsPending() bool { return s.Condition == Unknown && s.Line != nil }
@@ -80,6 +85,30 @@ func (r Record) AtEnd(since time.Time) (last Sign) {
 	}
 	return last
 }
+
+// Relapse returns the last failure that followed a return, the return after it, if any, and how many such failures
+// there were. Those up to a time do not count once the subject has, by the end, worked for longer than before.
+func (r Record) Relapse(known, end time.Time) (failed, regained Sign, count int) {
+	var back Sign // the return before failed
+	for _, s := range r.signs {
+		switch {
+		case s.Condition == Working && regained.Line == nil:
+			regained = s
+		case s.Condition == Failing && (regained.Line != nil || count > 0):
+			back, failed, regained = cmp.Or(regained, back), s, Sign{}
+			count += max(1, s.Line.Count)
+		}
+	}
+
+	isStable := regained.Line != nil && !failed.At.After(known) && end.Sub(regained.At) > failed.At.Sub(back.At)
+	if count == 0 || isStable {
+		return Sign{}, Sign{}, 0
+	}
+	return failed, regained, count
+}
+
+// With returns a record that has some more signs.
+func (r Record) With(signs ...Sign) Record { return NewRecord(slices.Concat(r.signs, signs)...) }
 
 // Recoveries yields the signs from a time on that show the subject to work, in order.
 func (r Record) Recoveries(from time.Time) iter.Seq[Sign] {

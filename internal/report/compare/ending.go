@@ -17,29 +17,23 @@ import (
 
 // ending gathers what the current logs show about the incident, and lets package health decide whether it is over.
 func (in *incident) ending() fate {
-	proof := in.proof()
-	failure := in.recentFailure()
-	symptom := health.Symptom{OnDemand: len(in.identity.Services) > 0 && len(in.identity.Connections) == 0}
-	if failure != nil {
-		symptom.Status = diagnosis.Ongoing
-	}
-
-	last := in.lastFailedAt()
-	observed := health.Incident{
-		Symptoms: []health.Symptom{symptom}, Last: last, ObservedUntil: last.Add(in.loggedAfter(last)),
-		Reported:       health.Reported{Lines: in.was.Count, Span: lastSeen(in.was).Sub(in.was.From.Time)},
-		AwaitsRecovery: in.mayPersistInSilence(),
+	proof, failure, last := in.proof(), in.recentFailure(), in.lastFailedAt()
+	s := health.Subject{
+		Failed: last, WatchedUntil: last.Add(in.loggedAfter(last)), ShowsReturn: in.mayPersistInSilence(),
+		Pace: health.ReportedPace(in.was.Count, lastSeen(in.was).Sub(in.was.From.Time)),
 	}
 	if proof != nil {
-		observed.Recovered = in.currentEnd // at the latest
+		s.Record = subject.NewRecord(subject.Sign{Condition: subject.Working, At: last})
+	} else if failure != nil {
+		s.Record = subject.NewRecord(subject.Sign{Condition: subject.Failing, At: last})
 	}
 
-	switch observed.Outcome().Status {
+	switch decided := s.Fate(); decided.Status() {
 	case diagnosis.Ongoing:
 		return *failure
 	case diagnosis.Resolved:
 		basis := fmt.Sprintf("The error repeated steadily, and these logs continue for more than %s without it.",
-			textutil.Duration(observed.Reported.Overdue()))
+			textutil.Duration(s.Pace.Overdue()))
 		return *cmp.Or(proof, &fate{Status: diagnosis.Fixed, Basis: basis})
 	}
 	return fate{Status: diagnosis.TooEarly, Wait: in.advice()}

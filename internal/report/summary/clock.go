@@ -314,6 +314,9 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 	case d.Status == diagnosis.Ongoing:
 		return "ongoing since " + from
 	}
+	if times := len(d.Occurrences); times > 1 && d.HasCeased() && d.SharedTitle == "" && !d.PlacesDiffer {
+		return fmt.Sprintf("seen %d times, last %s", times, period)
+	}
 	return "seen " + period
 }
 

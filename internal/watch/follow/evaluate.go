@@ -64,6 +64,8 @@ func (s *Session) resolution(d *diagnosis.Diagnosis) string {
 		return "recovered automatically"
 	case d.Stale:
 		return "not seen for a day"
+	case d.Silence == diagnosis.Lapsed:
+		return "no longer seen, and no log would show a success"
 	case d.Status != diagnosis.Resolved || s.logTime.Sub(d.Until.Time) < minRecoveryDuration:
 		return ""
 	}

@@ -38,7 +38,7 @@ class Views:
             self.case.grade = "green"
         else:
             self.case.grade = (
-                "all-clear" if ALL_CLEAR.search(opening) else "no proof" if "no proof" in opening else "resolved"
+                "all-clear" if ALL_CLEAR.search(opening) else "no proof" if "only sign of a recovery" in opening else "resolved"
             )
         return {"ongoing": BROKEN, "unknown": OPEN}.get(self.case.grade, WELL)
 

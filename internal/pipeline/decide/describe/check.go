@@ -60,7 +60,7 @@ func describeCheck(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 // ruledOut returns the checks that would have explained an unresolved finding, but passed for all of its nodes and
 // failed for no other.
 func ruledOut(c *finding.Linked, outcomes []evidence.Outcome) []diagnosis.RuledOut {
-	isOpenLogFinding := c.Status != diagnosis.Resolved && c.Kind != finding.Check
+	isOpenLogFinding := c.Status() != diagnosis.Resolved && c.Kind != finding.Check
 	if len(outcomes) == 0 || !isOpenLogFinding || len(c.Nodes) == 0 {
 		return nil
 	}

@@ -14,6 +14,7 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/internal/pipeline/decide/judge"
 	"zlog/internal/pipeline/decide/plan"
+	"zlog/internal/pipeline/logtest"
 )
 
 func TestFindings_Rule(t *testing.T) {
@@ -228,7 +229,7 @@ func TestFindings_Unknown(t *testing.T) {
 		{"an error on one node", described(odd+"up@c2 0", asUnknown).Title, "Controller c1 logged an error: odd thing"},
 		{"on several", described(odd+"failed@c2 0", asUnknown).Title, "Controller logged an error: odd thing"},
 		{"an exit", described(odd, asUnknown, func(c *finding.Linked) { c.Exits = true }).Title, "Controller exited with an error: odd thing"},
-		{"ongoing", described(odd, asUnknown, func(c *finding.Linked) { c.Status = diagnosis.Ongoing }).Title, "Controller keeps logging an error: odd thing"},
+		{"ongoing", described(odd, asUnknown, func(c *finding.Linked) { logtest.SetStatus(&c.Course, diagnosis.Ongoing) }).Title, "Controller keeps logging an error: odd thing"},
 		{"a warning", described("notice 0"+logged("odd thing"), asUnknown).Title, "Controller logged a warning: odd thing"},
 		{"a long error is given in full", described("failed 0"+logged(long), asUnknown).Summary, `The full error is "` + long + `". This error does not match a known problem.`},
 		{"a known reason explains it", described(`failed 0 | {"level":"error","msg":"cannot save","error":"no space left"}`, asUnknown).Summary, `The failed operation was logged as "cannot save". Full.`},

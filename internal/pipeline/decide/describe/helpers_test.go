@@ -126,7 +126,8 @@ func linked(log string, options ...option) *finding.Linked {
 	c.Scope, c.Kind, c.Signature, c.Lines = s, finding.Signature, s.Signature(c.ID), s.Of(c.ID)
 	c.Nodes = c.SummarizeLines()
 	c.Severity, c.Symptom, c.Reason = c.Signature.Severity, c.Signature.Symptom, c.ReasonIn(c.LastLine())
-	c.Status, c.From = diagnosis.Ongoing, c.First
+	c.From = c.First
+	logtest.SetStatus(&c.Course, diagnosis.Ongoing)
 	for _, apply := range options {
 		apply(c)
 	}
@@ -144,7 +145,8 @@ func describeAll(found ...*finding.Linked) []diagnosis.Diagnosis {
 }
 
 func resolved(c *finding.Linked) {
-	c.Status, c.Until = diagnosis.Resolved, stamp(10)
+	c.Until = stamp(10)
+	logtest.SetStatus(&c.Course, diagnosis.Resolved)
 	if c.Incident != nil {
 		c.Incident.Until = c.Until
 	}
@@ -166,7 +168,8 @@ func asRule(id string) option {
 
 func asUnknown(c *finding.Linked) {
 	m := c.Lines[0]
-	c.Kind, c.Signature, c.Status = finding.Unknown, nil, diagnosis.UnknownStatus
+	c.Kind, c.Signature = finding.Unknown, nil
+	logtest.SetStatus(&c.Course, diagnosis.UnknownStatus)
 	c.Unknown = &rules.UnknownGroup{Node: m.Node, Text: m.Text, Nodes: c.Nodes, Line: m.Line, Count: 1}
 }
 

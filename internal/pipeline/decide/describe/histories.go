@@ -18,7 +18,7 @@ import (
 // must be reset, and which has no leader. It returns "" once the finding is resolved.
 func describeSides(c *finding.Linked) string {
 	choice := c.Choice()
-	if len(choice.Sides) == 0 || c.Status == diagnosis.Resolved {
+	if len(choice.Sides) == 0 || c.Status() == diagnosis.Resolved {
 		return ""
 	}
 

@@ -29,7 +29,7 @@ func addMembers(d *diagnosis.Diagnosis, c *finding.Linked) {
 	}
 
 	snapshot := h.Now()
-	if c.Status == diagnosis.Resolved {
+	if c.Status() == diagnosis.Resolved {
 		from, until := c.From.Time, c.Until.Time
 		// If it happened several times, the table shows the time that the text describes.
 		if told := c.Best.Evidence[0]; told.LastAt.After(told.At) && !told.At.Before(from) {
@@ -41,7 +41,7 @@ func addMembers(d *diagnosis.Diagnosis, c *finding.Linked) {
 	isMissing := func(st *cluster.Status) bool { return st.State.IsAway() && slices.Contains(c.Nodes, st.Name) }
 	if len(snapshot.Members) > 1 && slices.ContainsFunc(snapshot.Members, isMissing) {
 		d.Members = snapshot.Table()
-		if c.Status == diagnosis.Ongoing && snapshot.HasLeader() {
+		if c.Status() == diagnosis.Ongoing && snapshot.HasLeader() {
 			d.Summary = strings.TrimSpace(d.Summary + " " + describeMargin(snapshot, false))
 		}
 	}
@@ -81,7 +81,7 @@ func missingMembers(c *finding.Linked) string {
 		return ""
 	}
 
-	missing := describeMissing(d.Members, c.Status == diagnosis.Resolved)
+	missing := describeMissing(d.Members, c.Status() == diagnosis.Resolved)
 	if d.Removed != nil {
 		return fmt.Sprintf("%s was removed, and %s", d.Removed.Name, missing)
 	}
@@ -95,7 +95,7 @@ func memberLosses(c *finding.Linked) string {
 		return ""
 	}
 
-	losses := describeLosses(d, c.Scope.History.Begin(), c.Status == diagnosis.Resolved)
+	losses := describeLosses(d, c.Scope.History.Begin(), c.Status() == diagnosis.Resolved)
 	if d.Removed != nil {
 		return fmt.Sprintf("%s The others kept quorum until the working voter %s was removed at %s.",
 			losses, diagnosis.Bare(d.Removed.Name), d.From.UTC().Format(time.RFC3339))
@@ -106,7 +106,7 @@ func memberLosses(c *finding.Linked) string {
 // voterCount compares the voters that are left in the disruption of c with the quorum.
 func voterCount(c *finding.Linked) string {
 	d := c.Disruption()
-	past := c.Status == diagnosis.Resolved
+	past := c.Status() == diagnosis.Resolved
 	switch {
 	case d == nil:
 		return ""

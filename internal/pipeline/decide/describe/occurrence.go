@@ -81,7 +81,7 @@ func hasSameCause(a, b *finding.Incident) bool {
 func headlineOf(c *finding.Linked, inc *finding.Incident) string {
 	other := *c
 	other.Incident = inc
-	other.Status = inc.Status
+	other.Course = c.During(inc.Outcome)
 
 	headline, _ := faultHeadline(&other)
 	if sig := c.Signature; headline == "" && sig != nil {

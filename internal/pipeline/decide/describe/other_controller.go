@@ -20,7 +20,7 @@ const (
 // connected to another. A tunneler can have identities in several networks.
 func noteOtherController(d *diagnosis.Diagnosis, c *finding.Linked) {
 	n, failing := ownNode(c), c.LastLine().Capture(requestedHost)
-	if n == nil || failing == "" || c.Status != diagnosis.Ongoing || n.LastLifetime() == nil {
+	if n == nil || failing == "" || c.Status() != diagnosis.Ongoing || n.LastLifetime() == nil {
 		return
 	}
 

@@ -69,7 +69,7 @@ func sharedCauses(c *finding.Linked) func(rules.SharedCause, []string) logic.Tru
 	}
 }
 
-func (q question) isOver() bool { return q.Status == diagnosis.Resolved }
+func (q question) isOver() bool { return q.HasCeased() }
 
 // hasLasted reports whether the failures have outlasted the minute for which a step may advise waiting.
 func (q question) hasLasted() bool { return !q.From.IsZero() && q.Last.Sub(q.From.Time) > time.Minute }

@@ -23,7 +23,8 @@ func (s story) fault(services string, all ...diagnosis.Occurrence) *finding.Link
 	for _, o := range all {
 		incident()(c)
 		c.Incident.Occurrence, c.Incident.Services, c.Incident.Involved = o, entities(strings.Fields(services)...), list("t2")
-		c.Scope, c.Led, c.Status, c.From, c.Until, c.Impact = s.Scope, append(c.Led, c.Incident), o.Status, o.From, o.Until, &diagnosis.Impact{}
+		c.Scope, c.Led, c.From, c.Until, c.Impact = s.Scope, append(c.Led, c.Incident), o.From, o.Until, &diagnosis.Impact{}
+		logtest.SetStatus(&c.Course, o.Status)
 		for service := range strings.FieldsSeq(services) {
 			c.Impact.Dials = append(c.Impact.Dials, s.Dials.Tally(service, o.From.Time, o.End()))
 		}

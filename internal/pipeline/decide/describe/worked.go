@@ -14,7 +14,7 @@ func whetherDialsWorked(c *finding.Linked, impact *diagnosis.Impact) string {
 	var last time.Time
 	for _, tally := range impact.Dials {
 		r := c.Scope.Dials.Record(tally.Service)
-		isOpen := c.Status != diagnosis.Resolved && r.Worked.Last.Sub(tally.First.Time) <= event.Simultaneous
+		isOpen := c.Status() != diagnosis.Resolved && r.Worked.Last.Sub(tally.First.Time) <= event.Simultaneous
 		switch neverWorked := r.Worked.Count == 0 && r.ShowsSuccess && len(impact.Dials) == 1; {
 		case isOpen && neverWorked && event.HasDate(r.Appeared.Time):
 			return "The service appeared at " + r.Appeared.UTC().Format(time.RFC3339) + ", and no dial has worked."

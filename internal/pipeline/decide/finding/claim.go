@@ -36,7 +36,7 @@ func (c *Claimed) LeavesDamage() bool {
 // Ending returns the evidence that resolved c, or nil if c is open or ended in another way.
 func (c *Judged) Ending() *status.Refutation {
 	for _, r := range c.Refutations {
-		if c.Status == diagnosis.Resolved && r.At.Equal(c.Until.Time) {
+		if c.Status() == diagnosis.Resolved && r.At.Equal(c.Until.Time) {
 			return r
 		}
 	}

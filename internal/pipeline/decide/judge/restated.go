@@ -54,7 +54,7 @@ func (j *judge) reportedInstead(c *finding.Judged, signatures []*finding.Judged)
 		trial := *j
 		own := *s
 		trial.Result = Result{Dispositions: Dispositions{}}
-		if !trial.judgeSignature(&own, own.Lines, true) || own.Status == diagnosis.Resolved {
+		if !trial.judgeSignature(&own, own.Lines, true) || own.Status() == diagnosis.Resolved {
 			continue
 		}
 

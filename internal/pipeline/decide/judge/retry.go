@@ -163,7 +163,7 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 			successes = withoutFalseSuccesses(successes, lines)
 		}
 
-		subject := health.Subject{Name: name, Lines: lines, Successes: j.withReplacements(p, successes, lines)}
+		subject := health.Target{Name: name, Lines: lines, Successes: j.withReplacements(p, successes, lines)}
 		if service := lines[0].Capture(capture.Service); p.Granted && p.Once && len(p.subject) > 0 && service != "" {
 			served, _ := j.Dials.HostSuccesses(node, service, lines[0].At)
 			subject.IsMissedAfter = func(start time.Time) bool {

@@ -50,7 +50,7 @@ func (j *judge) doubtStalls(found []*finding.Judged) []*finding.Judged {
 	}
 
 	c := found[i]
-	if c.Status == diagnosis.Resolved && hasHostTime(c.Lines[0]) { // local times can make a current stall look old
+	if c.Status() == diagnosis.Resolved && hasHostTime(c.Lines[0]) { // local times can make a current stall look old
 		return found
 	}
 
@@ -62,7 +62,7 @@ func (j *judge) doubtStalls(found []*finding.Judged) []*finding.Judged {
 		return found
 	}
 
-	stillFails := func(o *finding.Judged) bool { return o != c && o.IsProblem() && o.Status != diagnosis.Resolved }
+	stillFails := func(o *finding.Judged) bool { return o != c && o.IsProblem() && o.Status() != diagnosis.Resolved }
 	if !slices.ContainsFunc(found, stillFails) {
 		j.Dispositions.Note(c.ID, diagnosis.Unexplained)
 		return slices.Delete(found, i, i+1)

@@ -21,7 +21,7 @@ func blocksAttempt(cause, effect *finding.Linked) bool {
 		return false
 	}
 
-	isOngoing := cause.Status != diagnosis.Resolved
+	isOngoing := cause.Status() != diagnosis.Resolved
 	switch {
 	case attempt.Capture(capture.NeedsLeader) != "":
 		return isOngoing && cause.Disruption() != nil &&
@@ -43,7 +43,7 @@ func rejectsUndatedWrite(cause, write *finding.Linked) bool {
 		return false
 	}
 
-	lacksLeader := cause.Status == diagnosis.Ongoing && cause.Disruption() != nil &&
+	lacksLeader := cause.Status() == diagnosis.Ongoing && cause.Disruption() != nil &&
 		cause.Severity == diagnosis.Critical
 	return lacksLeader &&
 		slices.ContainsFunc(cause.AllLines(), func(m *event.Match) bool { return m.Signature == write.ID })
@@ -57,7 +57,7 @@ func outdatesAttempt(retry, first *finding.Linked) bool {
 	}
 
 	op := retry.Scope.Rules.Operation(retry.Operation())
-	if op == nil || op.Subject == "" || retry.Status == diagnosis.Resolved {
+	if op == nil || op.Subject == "" || retry.Status() == diagnosis.Resolved {
 		return false
 	}
 
@@ -89,7 +89,8 @@ func areSeparateAttempts(a, b *finding.Failure) bool {
 	}
 
 	// An attempt that has been repeated is over, however soon the next one followed.
-	if (a.Of.Status == diagnosis.Resolved) != (b.Of.Status == diagnosis.Resolved) && isTyped(a.Of) && isTyped(b.Of) {
+	isOneResolved := (a.Of.Status() == diagnosis.Resolved) != (b.Of.Status() == diagnosis.Resolved)
+	if isOneResolved && isTyped(a.Of) && isTyped(b.Of) {
 		return true
 	}
 	coincide := slices.ContainsFunc(a.Lines, finding.During(b.Lines)) ||

@@ -198,7 +198,7 @@ func (g *group) repairWindow() (from, to time.Time, ok bool) {
 	if !to.After(g.last) { // the incident is dated by its last failure, which the repair followed
 		to = to.Add(event.Nearby)
 	}
-	return from, to, (g.Status == diagnosis.Resolved || g.HasOnlyStopped) && end.After(from)
+	return from, to, (g.Status == diagnosis.Resolved || g.Silence() != diagnosis.NoSilence) && end.After(from)
 }
 
 // isNew reports whether the node had not logged this type of message before, in at least minBaseline of log.

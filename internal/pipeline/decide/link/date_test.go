@@ -24,7 +24,7 @@ func TestDate_RecoveryBySuccessfulDial(t *testing.T) {
 		{"even as the last dial fails", dials + "r1 rejects 14 s1 t1; c1 registers 14.02 s1", "resolved 10-14.02"},
 		{"a success at that moment is not intermittent", dials + "t2 dials 14.02,16 s1", "resolved 10-16"},
 		{"a terminator ends no other failure", dials + "t2 fails 14 s1 server; c1 registers 15 s1", "ongoing 10-"},
-		{"nor one that has returned before", dials + "r1 rejects 14 s1 t1; c1 registers 13,15 s1", "ongoing 10-"},
+		{"nor one that has returned before", dials + "r1 rejects 10-14 s1 t1; c1 registers 13,15 s1", "ongoing 10-"},
 		{"a dial shows that retries have stopped", dials + "z edge 10-14 t1>r1; t2 dials 16 s1; t1 logs 20", "resolved 10-14"},
 		{"unless one may still follow", dials + "z link 10-14 r1>r2; t2 dials 16 s1", "ongoing 10-"},
 	})
@@ -43,19 +43,18 @@ func TestDate_RecoveryBySilence(t *testing.T) {
 		{"a loss in an excerpt stays in doubt", "a control 10,11 c1> retried once unconfirmed unclear; c1 logs 90", "unknown 10-"},
 		{"a late dial of the same service", dials + "z dial 75 t1>s1 op=dial; t1 logs 80", "ongoing 10-"},
 		{"a log that ends with the others counts", retries + "r1 logs 50; t1 logs 50; t2 logs 50", "resolved 10-30"},
-		{"the host of a service is a witness", dials + "s1 needs t2; t2 logs 45", "resolved 10-30"},
+		{"the host of a service is a witness", dials + "s1 needs t2; t2 logs 45", "unknown 10-"},
 		{"a success that would be logged is awaited", dials + "t2 dials 5 s1; t1 logs 45", "unknown 10-"},
-		{"intermittent dials await no success", dials + "t2 dials 25.5,32 s1; t1 logs 45", "resolved 10-30"},
+		{"one success does not end intermittent dials", dials + "t2 dials 25.5,32 s1; t1 logs 45", "unknown 10-"},
 		{"a burst of retries ends", "a control 10-12 r1> retried; r1 logs 60", "resolved 10-12"},
 		{"a failure that is not retried stays", "a control 10-12 r1>; r1 logs 60", "ongoing 10-"},
 		{"a periodic failure will return", "a control 10-12 r1> retried pattern=periodic; r1 logs 60", "ongoing 10-"},
-		{"traced dials repeat", "a dial 10-12 t1> rule path=t1,r1!; t1 logs 60", "resolved 10-12"},
+		{"traced dials repeat", "a dial 10-12 t1> rule path=t1,r1!; t1 logs 60", "unknown 10-"},
 		{"a retried certificate error ends", "a trust 10-12 r1> rule repeats; r1 logs 60", "resolved 10-12"},
 		{"a certificate error that is logged once stays", "a trust 10-12 r1> rule once; r1 logs 60", "ongoing 10-"},
 		{"a certificate rule without retries stays", "a trust 10-12 r1> rule; r1 logs 60", "ongoing 10-"},
 		{"a retried certificate signature ends", "a trust 10-12 r1> retried; r1 logs 60", "resolved 10-12"},
 		{"the history overrules silence", "a raft 10-30 c1> history; c1 logs 90", "ongoing 10-"},
-		{"the retries that show the fault stop", "a control 10-30 r1>c1 refused; z dial 32 t1>s1 op=dial; r1 logs 41", "resolved 10-32"},
 	})
 }
 
@@ -84,21 +83,6 @@ func TestDate_RecoveryByReconnect(t *testing.T) {
 	})
 }
 
-func TestReconnectedAtEnd(t *testing.T) {
-	const dials = "z dial 10-50 t1>s1; "
-	check(t, func(s *scenario) any { return clock(s.net.reconnectedAtEnd(s.incident())) }, []row{
-		{"a success line after the last failure", dials + "a edge 10 t1> resolved=52", "52"},
-		{"the first of several", dials + "a edge 10 t1> resolved=55; b edge 10 t2> resolved=52", "52"},
-		{"shortly before the last failure", dials + "a edge 10 t1> resolved=48; t1 logs 60", "48"},
-		{"its log may be quiet", dials + "a edge 10 t1> resolved=48; t2 logs 60; t3 logs 60", "48"},
-		{"not if the log ends too soon", dials + "a edge 10 t1> resolved=48", ""},
-		{"not if the failures continue", dials + "a edge 10 t1> resolved=30; t1 logs 60", ""},
-		{"not a connection that was lost midway", dials + "a edge 28 t1> resolved=52", ""},
-		{"not a bind", dials + "a bind 10 t1> resolved=52", ""},
-		{"not mere silence", dials + "a edge 10-50 t1> resolved; t1 logs 60", ""},
-	})
-}
-
 func TestDate_RecoveryByRestartOrClock(t *testing.T) {
 	check(t, dated, []row{
 		{"a restart frees a resource", "a host 10 r1> memory; r1 starts 15; r1 logs 60", "resolved 10-15"},
@@ -117,14 +101,4 @@ func TestDate_WakingLaptopDoesNotDateRecovery(t *testing.T) {
 	if got := words(dated(s)); got != "resolved 10-30" {
 		t.Errorf("got %q, want it resolved at minute 30", got)
 	}
-}
-
-func TestReconnectedAtEnd_DeadEdgeConnection(t *testing.T) {
-	const timeouts = "z dial 10-15 t1> op=dial; t1 logs 30; "
-	check(t, func(s *scenario) any { return clock(s.net.reconnectedAtEnd(newGroup(s.failures()...))) }, []row{
-		{"the client notices it, and reconnects", timeouts + "t1 loses 15 r1; t1 connects 16 r1", "16"},
-		{"it does not reconnect", timeouts + "t1 loses 15 r1", ""},
-		{"a later loss is unrelated", timeouts + "t1 loses 20 r1; t1 connects 21 r1", ""},
-		{"other clients fail too", "z dial 10-15 t1,t2> op=dial; t1 logs 30; t1 loses 15 r1; t1 connects 16 r1", ""},
-	})
 }

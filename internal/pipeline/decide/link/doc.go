@@ -37,5 +37,5 @@
 //   - The edge address that a router advertised in its last earlier hello: Edge.Host and Edge.Port (advertised.go).
 //   - Which events are signs of a cause, and whether each is related: Linked.SignedCauses (signs.go, sign_ties.go).
 //   - The place of a fault: Incident.Place (place.go).
-//   - What failed in an incident, and whether each is back: Incident.Recoveries (recoveries.go).
+//   - What failed in an incident: Incident.AtCause and Incident.Dialed (subjects.go).
 package link

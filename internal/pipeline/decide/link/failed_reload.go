@@ -11,7 +11,7 @@ import (
 // failsStartAfterReload holds if a node cannot start for the error with which it had failed to reload its certificates
 // while it ran. The lines must not name different files.
 func failsStartAfterReload(start, reload *finding.Linked) bool {
-	if reload.Kind != finding.Signature || reload.Reason == nil || reload.Status == diagnosis.Resolved {
+	if reload.Kind != finding.Signature || reload.Reason == nil || reload.Status() == diagnosis.Resolved {
 		return false
 	}
 	set := reload.Scope.Rules

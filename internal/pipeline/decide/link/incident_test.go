@@ -52,7 +52,7 @@ func TestRun_LinksIncidents(t *testing.T) {
 
 func TestRun_Occurrences(t *testing.T) {
 	check(t, reporting(func(c *finding.Linked) string {
-		return words(c.ID, list(c.Occurrences, course), when(c.Stale, "stale"))
+		return words(c.ID, list(c.Occurrences, course), when(c.IsStale(), "stale"))
 	}), []row{
 		{"the lead starts with the first failure", "a control 12 r1>; z link 10 r1>", "a ongoing 10-; z ongoing 10-"},
 		{"the lead ends with the last effect", "a control 10 r1> resolved; z link 10-20 r1> resolved", "a resolved 10-20; z resolved 10-20"},
@@ -74,7 +74,7 @@ func TestRun_Occurrences(t *testing.T) {
 func TestRun_ReportedIncident(t *testing.T) {
 	const twice = "a api 10 t1> resolved=14; a api 110 t1> resolved=116; "
 	check(t, onFirst(func(c *finding.Linked) any {
-		text := words(statusOf(c.Status), clock(c.From.Time), c.Pattern)
+		text := words(statusOf(c.Status()), clock(c.From.Time), c.Pattern)
 		if s := c.Incident.Schedule; s != nil {
 			return words(text, "every", s.Every.Minutes())
 		}
@@ -169,7 +169,7 @@ func TestRun_SeparatesFaults(t *testing.T) {
 func TestRun_MemberStaysDownAfterQuorumReturns(t *testing.T) {
 	const quorum = "a raft 10 c3>c1,c2 history resolved=11; "
 	check(t, func(s *scenario) any {
-		return s.report(func(c *finding.Linked) string { return words(c.ID, statusOf(c.Status)) })
+		return s.report(func(c *finding.Linked) string { return words(c.ID, statusOf(c.Status())) })
 	}, []row{
 		{"retries go on", quorum + "z control 10-30 r1>c1 refused retried", "a resolved; z ongoing"},
 		{"for five minutes", quorum + "z control 10-16 r1>c1 refused retried", "a resolved; z ongoing"},

@@ -61,7 +61,7 @@ func TestRun_DatesChecks(t *testing.T) {
 	check(t, func(s *scenario) any {
 		s.judged[0].Count = 0 // a check is not counted before this stage
 		c := Run(s.judged).All[0]
-		return words(c.Status, period(c.First.Time, c.Last.Time), c.Count)
+		return words(c.Status(), period(c.First.Time, c.Last.Time), c.Count)
 	}, []row{
 		{"by the finding that it explains", "a - ? c1> check explains=z; z - 10-12 c1>", "ongoing 10-12 3"},
 		{"else by its own lines", "a - 5,6 c1> check; z - 10-12 c1>", "unknown 5-6 2"},

@@ -17,7 +17,7 @@ func settleOutlasted(all []*finding.Linked) {
 		changed := false
 		for _, c := range all {
 			cause := c.Origin
-			goesOn := c.Status == diagnosis.Ongoing || c.LeavesDamage()
+			goesOn := c.Status() == diagnosis.Ongoing || c.LeavesDamage()
 			if cause == nil || !cause.Past() || !c.IsProblem() || !goesOn {
 				continue
 			}
@@ -52,18 +52,15 @@ func keepsFailing(c *finding.Linked) bool {
 // since. The user's rule need not know that recovery.
 func endWithSharedLines(all []*finding.Linked) {
 	for _, c := range all {
-		if !c.Signature.StandsAlone() || c.Status == diagnosis.Resolved || len(c.Occurrences) == 0 {
+		if !c.Signature.StandsAlone() || c.Status() == diagnosis.Resolved || len(c.Occurrences) == 0 {
 			continue
 		}
 
 		isLast := func(m *event.Match) bool { return m.Position() == c.LastLine().Position() }
 		for _, o := range all {
-			endsAfter := o.Status == diagnosis.Resolved && c.Last.Sub(o.Until.Time) <= event.Simultaneous
+			endsAfter := o.Status() == diagnosis.Resolved && c.Last.Sub(o.Until.Time) <= event.Simultaneous
 			if endsAfter && (slices.ContainsFunc(o.AllLines(), isLast) || slices.ContainsFunc(o.Supporting, isLast)) {
-				c.Occurrences = slices.Clone(c.Occurrences)
-				last := &c.Occurrences[len(c.Occurrences)-1]
-				last.Status, last.Until = diagnosis.Resolved, o.Until
-				c.Status, c.Until = diagnosis.Resolved, o.Until
+				c.EndAt(o.Until)
 				break
 			}
 		}

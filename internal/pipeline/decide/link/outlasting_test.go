@@ -7,6 +7,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/internal/pipeline/logtest"
 	"zlog/rules/solve"
 )
 
@@ -28,10 +29,11 @@ func TestSettleOutlasted(t *testing.T) {
 		at := func(minutes string) diagnosis.Time { return diagnosis.Time{Time: minute(minutes)} }
 		cause.SetOccurrences([]diagnosis.Occurrence{{From: at("10"), Last: at("20"), Until: at("20"), Status: diagnosis.Resolved}})
 		effect.ID, effect.Origin, effect.Severity = "effect", cause, diagnosis.Error
-		effect.Status, effect.Last = diagnosis.Ongoing, at(c.effectLast)
+		effect.Last = at(c.effectLast)
+		logtest.SetStatus(&effect.Course, diagnosis.Ongoing)
 		settleOutlasted([]*finding.Linked{cause, effect})
-		if cause.Status != c.status || (effect.Origin == cause) != c.isLinked || (len(cause.Explains) == 1) != c.isLinked {
-			t.Errorf("%s: the cause is %s and explains %v", c.name, cause.Status, cause.Explains)
+		if cause.Status() != c.status || (effect.Origin == cause) != c.isLinked || (len(cause.Explains) == 1) != c.isLinked {
+			t.Errorf("%s: the cause is %s and explains %v", c.name, cause.Status(), cause.Explains)
 		}
 	}
 }

@@ -14,7 +14,7 @@ import (
 func markOutranked(all []*finding.Linked) {
 	for _, c := range all {
 		c.Overtaken = slices.ContainsFunc(all, func(later *finding.Linked) bool {
-			isCurrent := later.Status == diagnosis.Ongoing || later.IsExit() && later.Status != diagnosis.Resolved
+			isCurrent := later.Status() == diagnosis.Ongoing || later.IsExit() && later.Status() != diagnosis.Resolved
 			if !isCurrent || later.Origin != nil || !later.IsProblem() {
 				return false
 			}

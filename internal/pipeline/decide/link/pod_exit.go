@@ -39,7 +39,7 @@ func endsPeerOf(cause, effect *finding.Linked) bool {
 	}
 
 	// If the peer has recovered, the pod may be waiting to restart all the same. If the pod has, something else fails.
-	if effect.Status == diagnosis.Resolved || cause.Status == diagnosis.Resolved {
+	if effect.Status() == diagnosis.Resolved || cause.Status() == diagnosis.Resolved {
 		return false
 	}
 

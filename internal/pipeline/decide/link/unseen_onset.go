@@ -32,7 +32,7 @@ func locateOutage(ranked []*finding.Linked) {
 // isNoticedLate reports whether c is the loss of the kind of connection that the dials of an outage lack, as a node
 // with such dials logged it. A connection whose packets are dropped can take a quarter of an hour to time out.
 func isNoticedLate(c, outage *finding.Linked) bool {
-	if c.Incident == nil || c.Origin != nil || c.Status != diagnosis.Ongoing {
+	if c.Incident == nil || c.Origin != nil || c.Status() != diagnosis.Ongoing {
 		return false
 	}
 
@@ -46,5 +46,5 @@ func isNoticedLate(c, outage *finding.Linked) bool {
 
 // spansLogs reports whether c leads an incident that began before the logs and outlasts them.
 func spansLogs(c *finding.Linked) bool {
-	return c.Incident != nil && c.Origin == nil && c.Status == diagnosis.Ongoing && c.PredatesLogs()
+	return c.Incident != nil && c.Origin == nil && c.Status() == diagnosis.Ongoing && c.PredatesLogs()
 }

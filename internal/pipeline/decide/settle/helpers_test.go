@@ -55,7 +55,8 @@ func failing(log string) *finding.Linked {
 	}
 	c := &finding.Linked{Incident: &finding.Incident{Members: []*finding.Failure{lead}}}
 	c.ID, c.Kind, c.Scope, c.Lines = s.Matches[0].Signature, finding.Signature, s, s.Matches
-	c.Signature, c.Status, c.From.Time = s.Signature(c.ID), diagnosis.Ongoing, logtest.Start
+	c.Signature, c.From.Time = s.Signature(c.ID), logtest.Start
+	logtest.SetStatus(&c.Course, diagnosis.Ongoing)
 	return c
 }
 

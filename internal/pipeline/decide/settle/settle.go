@@ -32,7 +32,7 @@ func Run(found []*finding.Linked, report *evidence.Report) []*finding.Linked {
 	staysOpen := false
 	routersTold := false
 	for _, c := range found {
-		if c.Incident == nil || c.Incident.Fault != nil || c.Status == diagnosis.Resolved {
+		if c.Incident == nil || c.Incident.Fault != nil || c.Status() == diagnosis.Resolved {
 			continue
 		}
 

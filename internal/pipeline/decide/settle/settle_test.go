@@ -7,6 +7,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/internal/pipeline/logtest"
 )
 
 func TestRun_ServicePolicies(t *testing.T) {
@@ -101,8 +102,8 @@ func TestRun_OnlyOpenCauses(t *testing.T) {
 		return len(settlements(c, access("t1", "N", "N"))) > 0
 	}
 	check(t, []row{
-		{"an incident that may be current", isSettled(func(c *finding.Linked) { c.Status = diagnosis.UnknownStatus }), true},
-		{"a resolved one", isSettled(func(c *finding.Linked) { c.Status = diagnosis.Resolved }), false},
+		{"an incident that may be current", isSettled(func(c *finding.Linked) { logtest.SetStatus(&c.Course, diagnosis.UnknownStatus) }), true},
+		{"a resolved one", isSettled(func(c *finding.Linked) { logtest.SetStatus(&c.Course, diagnosis.Resolved) }), false},
 		{"one whose fault is known", isSettled(func(c *finding.Linked) { c.Incident.Fault = &finding.Fault{} }), false},
 		{"a consequence", isSettled(func(c *finding.Linked) { c.Incident = nil }), false},
 		{"no step is for that cause", settled("other@t1 0 service=s1", access("t1", "N", "N")), ""},
