@@ -154,11 +154,12 @@ func (c claimCheck) endOfClusterID() *Refutation {
 		return c.replacement()
 	}
 
+	// A logged reset is left to endOfSide, which also waits for the join.
+	if len(c.hist.GenerationsAfter(other, c.since)) > 0 {
+		return nil
+	}
 	for h := range c.hist.Handshakes(c.since) {
-		isBetweenSides := h.Line.Node == c.name && h.Joins(c.name, other)
-		// A logged reset is left to endOfSide, which also waits for the join.
-		isResetLogged := !c.hasSameDataAt(h.Line.At) || len(c.hist.GenerationsAfter(other, c.since)) > 0
-		if isBetweenSides && !isResetLogged {
+		if h.Line.Node == c.name && h.Joins(c.name, other) && c.hasSameDataAt(h.Line.At) {
 			return c.shownBy(h.Line.At, "accepted "+other+" as a peer", h.Line)
 		}
 	}

@@ -1,25 +1,18 @@
 package link
 
 import (
-	"cmp"
 	"slices"
-	"time"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/data/event/capture"
-	"zlog/internal/data/event/effect"
 	"zlog/internal/input/inventory"
-	"zlog/internal/model/cluster"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/health"
-	"zlog/internal/model/nodes"
 	"zlog/internal/model/status"
 	"zlog/internal/model/subject"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
 // subjectsOf names what failed in g, each with its record.
@@ -159,118 +152,6 @@ func lastLines(lines []*event.Match, key func(*event.Match) string) []*event.Mat
 
 func nodeOf(m *event.Match) string { return m.Node }
 
-func isClient(node *nodes.Node) bool {
-	return node.Kind() != diagnosis.Router && node.Kind() != diagnosis.Controller
-}
-
-// processesOf returns the processes that exited, or that ran out of a resource, which a new one gets back.
-func (n *network) processesOf(g *group) (all []health.Subject) {
-	lead := g.Lead()
-	isExit := lead.Of.IsExit() || lead.Layer == diagnosis.ProcessLayer
-	isExhausted := lead.Class == rules.Resource && len(lead.Observers) == 1
-	ended := lead.LastOccurrence()
-	for _, last := range lastLines(lead.Lines, nodeOf) {
-		node := n.History.Node(last.Node)
-		if node == nil || !isExit && !isExhausted || !slices.Contains(lead.Observers.Names(), node.Name) {
-			continue
-		}
-
-		failed := last.LastAt.Add(1)
-		if isExit { // a rule also quotes later lines
-			failed = event.Earlier(last.LastAt, ended.End()).Add(-event.Simultaneous)
-		}
-		sign := node.Process.After(failed)
-		isRenewed := isExhausted && sign.Condition == subject.Working
-		if !isExit && !isRenewed {
-			continue
-		}
-
-		success := n.laterSuccess(g, last)
-		if sign.Condition == subject.Working {
-			sign.Line = cmp.Or(success, sign.Line)
-		}
-		record := n.withAbsences(node.Name, sign, cmp.Or(sign.Line, last).At)
-		if sign.Line == nil && success != nil { // the process never exited
-			record = subject.NewRecord(subject.Works(success, ""))
-		}
-		all = append(all, n.unlessRetired(health.Subject{
-			Name: node.Name, Record: record, Failed: failed,
-			IsNeeded: !isClient(node), ShowsReturn: sign.Condition == subject.Failing, IsPrerequisite: isRenewed,
-		}, node.Name))
-	}
-	return all
-}
-
-// membersOf returns the members that a cluster missed. None is needed, because a quorum can be back without them.
-func (n *network) membersOf(g *group) (all []health.Subject) {
-	if disruption := g.Lead().Of.Disruption(); disruption != nil {
-		ended := g.Lead().LastOccurrence()
-		for _, name := range cluster.Names(disruption.Members) {
-			sign := status.Member{Name: name}.SignAfter(n.History, g.start, g.Lead().Start)
-			all = append(all, health.Subject{Name: name, Record: n.withAbsences(name, sign, ended.End())})
-		}
-	}
-	return all
-}
-
-// reunion returns one subject for the controllers that briefly failed to reach each other, if all have worked since. A
-// dial to a former address can time out after the reconnect.
-func (n *network) reunion(g *group) []health.Subject {
-	lead := g.Lead()
-	isBrief := lead.Of.Retried && !lead.Of.ProvisionalAt.IsZero()
-	if lead.Layer != diagnosis.RaftLayer || !isBrief || len(lead.Targets) == 0 {
-		return nil
-	}
-
-	members := generic.Map(inventory.Union(lead.Observers, lead.Targets).Names(),
-		func(name string) status.Subject { return status.Member{Name: name} })
-	if states := status.OfAll(n.History, members, g.last); states.AllWork() {
-		return []health.Subject{{Record: subject.NewRecord(states.Working[0]), IsPrerequisite: true}}
-	}
-	return nil
-}
-
-// withAbsences returns a record with a sign of a node and, if that shows it to be back at a time, with the times at
-// which it was soon away again without an orderly stop.
-func (n *network) withAbsences(node string, back subject.Sign, at time.Time) subject.Record {
-	signs := []subject.Sign{back}
-	for _, p := range n.History.PeriodsOf(node) {
-		isUnplanned := p.State.IsAway() && p.State != diagnosis.MemberStopped && p.State != diagnosis.MemberExited
-		isSoonAfter := p.AwaySince.After(at) && p.AwaySince.Sub(at) <= event.Unrelated
-		if isUnplanned && isSoonAfter && back.Condition == subject.Working {
-			signs[0].At = event.Earlier(back.At, at)
-			signs = append(signs, subject.Fails(&event.Match{LastAt: p.AwaySince}, node+" was lost again"))
-		}
-	}
-	return subject.NewRecord(signs...)
-}
-
-// unlessRetired returns s, or else that one of the nodes without which it cannot return is gone for good: a router that
-// was deleted well after the failure, or a client that was shut down. Stopping a host brings no service back. A router
-// is also deleted only to be created again, so the logs must go on for a while.
-func (n *network) unlessRetired(s health.Subject, names ...string) health.Subject {
-	for _, name := range names {
-		if s.IsBack() || name == "" {
-			continue
-		}
-
-		router := n.Inventory.Find(inventory.Router, name)
-		for _, m := range n.OfEffect(effect.RouterDeleted) {
-			isOwn := router != nil && router == n.Inventory.Find(inventory.Router, m.Capture(capture.RouterIDField))
-			if isOwn && m.At.Sub(s.Failed) > event.Simultaneous && n.History.End().Sub(m.At) >= event.Settled {
-				s.Record = subject.NewRecord(subject.Retires(m, diagnosis.WithRole("Router", name)+" was deleted"))
-				s.IsNeeded = true
-			}
-		}
-		if stop := status.ShutdownAfter(n.History, name, s.Failed); stop.Line != nil {
-			if isClient(n.History.Node(name)) && !n.Dials.IsHost(name) {
-				s.Record, s.IsNeeded = subject.NewRecord(stop), false
-			}
-		}
-	}
-	return s
-}
-
 // completeCause gives an incident without a process, a member, a connection or a host at its cause the services or the
 // operations that failed. If none is seen to return, the line with which its rule ended it stands for them.
 func (n *network) completeCause(g *group, in *health.Incident) {
@@ -290,83 +171,4 @@ func (n *network) completeCause(g *group, in *health.Incident) {
 	} else if len(in.Cause) == 0 || len(dialed) > 0 && generic.Every(dialed, health.Subject.IsBack) {
 		in.Cause = dialed
 	}
-}
-
-// recoveryByRule returns the line with which the rule or the claim of the lead ended g, or nil. A start is no proof,
-// because every turn of a restart loop logs one.
-func (n *network) recoveryByRule(g *group) *event.Match {
-	lead := g.Lead()
-	ended := lead.LastOccurrence()
-	for _, m := range slices.Backward(event.Logged(lead.Of.Recoveries...)) {
-		isAtEnd := !m.At.Before(ended.From.Time) && m.At.Sub(ended.Until.Time) <= event.Nearby
-		if isAtEnd && !finding.IsBareStart(m.Effect) && !slices.Contains(lead.Lines, m) {
-			return m
-		}
-	}
-	return nil
-}
-
-// operationsOf returns the nodes of the lead, if one of them later connected or succeeded in the same operation. It
-// leaves out those that only relayed the failure of another's dial, bind or handshake.
-func (n *network) operationsOf(g *group) (all []health.Subject) {
-	lead, lines := g.Lead(), g.Lead().Lines
-	for _, f := range g.Members[1:] {
-		if len(lead.Alerts) > 0 && f.Layer.IsConnection() { // the peers that rejected a certificate
-			lines = slices.Concat(lines, f.Lines)
-		}
-	}
-	ended := lead.LastOccurrence()
-	connectsAtEnd := func(s *health.Span) bool {
-		isAtEnd := s.Time.Sub(event.Later(g.last, ended.End())) <= event.Nearby
-		isLikeLead := isAtEnd && slices.Contains(connectionsOfLayer[lead.Layer], s.Kind)
-		return isLikeLead && (s.Kind != diagnosis.HostedService || g.mayConcern(s.Peer))
-	}
-
-	isAnyBack := false
-	for _, last := range lastLines(lines, nodeOf) {
-		node := cmp.Or(n.History.Node(last.Node), &nodes.Node{})
-		line := cmp.Or(n.laterSuccess(g, last), leaderAfter(lead, node, last))
-		if node.Kind() != diagnosis.Controller {
-			later := node.Connections.After(last.LastAt.Add(-1))
-			line = cmp.Or(status.FirstUp(n.History, node, later, connectsAtEnd), line)
-		}
-
-		switch {
-		case line != nil:
-			isAnyBack = true
-			all = append(all, health.Subject{Name: last.Node, Record: subject.NewRecord(subject.Works(line, ""))})
-		case lead.Layer == diagnosis.BindLayer && !n.Dials.IsHost(last.Node):
-		case lead.Layer == diagnosis.DialLayer && !isClient(node):
-		case len(lead.Alerts) == 0 || last.Node != lead.Alerts[0].Node:
-			all = append(all, health.Subject{Name: last.Node})
-		}
-	}
-	if !isAnyBack { // the logs may not show such returns
-		return nil
-	}
-	return all
-}
-
-// laterSuccess returns the first line after a failure in which its node succeeded in the same operation, with the same
-// peer or service, or nil.
-func (n *network) laterSuccess(g *group, failure *event.Match) (first *event.Match) {
-	for _, m := range n.SuccessesFor(failure) {
-		isEarliest := first == nil || m.At.Before(first.At)
-		if m.Text != "" && m.At.After(failure.LastAt) && isEarliest && g.mayConcern(m.Capture(capture.Service)) {
-			first = m
-		}
-	}
-
-	// A resolver listens again, and then fails its self-test.
-	beginsLater := func(f *finding.Failure) bool { return f.Start.After(first.At) }
-	needsSpan := g.Lead().Layer.IsConnection() && len(g.Lead().Alerts) == 0
-	if first == nil || needsSpan || slices.ContainsFunc(g.Members, beginsLater) {
-		return nil
-	}
-	return first
-}
-
-// mayConcern reports whether a service, which may be "", can be one of those of g.
-func (g *group) mayConcern(service string) bool {
-	return service == "" || len(g.Services) == 0 || slices.Contains(g.Services.Names(), service)
 }

@@ -1,6 +1,7 @@
 package link
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -42,84 +43,102 @@ type loss struct {
 // connectionsOf returns the connections that failed in g: those of the layer of its lead, and the others.
 func (n *network) connectionsOf(g *group, in *health.Incident) (ofLead, others []health.Subject) {
 	losses := n.lossesIn(g)
-	records := generic.Map(losses, func(l loss) subject.Record {
-		kinds := connectionsOfLayer[l.layer]
-		if l.first.Kind != "" {
-			kinds = []diagnosis.LinkKind{l.first.Kind}
-		}
-		return status.RecordFrom(n.History, l.node, l.first, kinds)
-	})
+	all := generic.Map(losses, func(l loss) health.Subject { return n.subjectOfLoss(g, l) })
 
-	// A log must last until the others are back to show that its own connection is not.
 	var firstBack time.Time
 	isLinkBack := false
+	seenBack := map[string]time.Time{} // by a controller
 	for i, l := range losses {
-		if sign := records[i].After(l.last.Time); sign.Condition == subject.Working {
-			isLinkBack = isLinkBack || l.layer == diagnosis.LinkLayer
-			if sign.At.After(g.last) && (firstBack.IsZero() || sign.At.Before(firstBack)) {
-				firstBack = sign.At
-			}
+		if !all[i].IsBack() {
+			continue
+		}
+		at := all[i].Fate().At
+		isLinkBack = isLinkBack || l.layer == diagnosis.LinkLayer
+		if at.After(g.last) {
+			firstBack = event.Earlier(cmp.Or(firstBack, at), at)
+		}
+		if l.node.Kind() == diagnosis.Controller {
+			seenBack[all[i].Name] = at
 		}
 	}
 
 	// After a fault in another layer, one link is enough for the services, and a dial proves that there is one.
 	isDialed := func(service string) bool { return !n.Dials.RecoveryOf(service, g.start, g.last).Dialed.IsZero() }
 	needsLink := !isLinkBack && len(g.Services) > 0 && !slices.ContainsFunc(g.Services.Names(), isDialed)
-	onset := g.start.Add(max(together, g.last.Sub(g.start)/4)) // a later loss may be an unrelated restart
-	seenBack := map[string]time.Time{}
 	for i, l := range losses {
-		_, end := n.Span(l.node.Name)
-		s := health.Subject{
-			Name: l.node.Name, Record: records[i], Failed: l.last.Time, WatchedUntil: event.Later(end, n.to),
-			ShowsReturn:    l.isState && !n.HidesSuccesses(l.node.Name),
-			IsNeeded:       l.last.Kind == diagnosis.ControlChannel && l.layer == g.Lead().Layer,
-			IsPrerequisite: l.layer != diagnosis.BindLayer && !l.since.After(onset) || l.layer == diagnosis.DialLayer,
-		}
-		if l.node.Kind() == diagnosis.Controller {
-			s.Name = l.last.Peer
-			if s.IsBack() {
-				seenBack[s.Name] = s.Fate().At
-			}
-		}
-		if back := s.Record.After(s.Failed); n.Wakings[l.node.Name].Contain(back.At, back.At) {
-			back.At = event.Later(s.Failed, l.last.Last) // the fault ended while the laptop slept
-			s.Record = s.Record.With(back)
-		}
+		s := all[i]
+		s.ShowsReturn, s.Lasts = n.watchOf(g, in, l, firstBack)
+		s.IsNeeded = s.IsNeeded || l.layer == diagnosis.LinkLayer && needsLink
 
-		// The log of a controller or a router goes on in silence, unless it ends amid retries or lacks a return.
-		kind := n.Inventory.Node(l.node.Name).Kind
-		isServer := kind == inventory.Controller || kind == inventory.Router
-		goesOn := !end.Before(event.Later(firstBack, g.last))
-		s.ShowsReturn = s.ShowsReturn && (isServer || goesOn)
-		s.Lasts = s.ShowsReturn && (goesOn || firstBack.IsZero()) && (!in.IsCutShort || n.needsSuccess(g.Lead()))
-		if l.layer == diagnosis.LinkLayer {
-			s.Lasts = s.ShowsReturn && in.WatchedUntil.Sub(g.last) <= maxLinkBackoff
-			s.IsNeeded = needsLink
-		}
-
-		s.Lasts = s.Lasts && mayLast(g.Lead(), l.last.Kind)
-
-		s = n.unlessRetired(s, l.last.Peer, l.node.Name)
-		isListed := l.last.Kind != "" || l.isState || s.IsBack() && l.layer.IsConnection()
-		if l.layer == g.Lead().Layer && l.layer != diagnosis.DialLayer && isListed {
+		isOfLead := l.layer == g.Lead().Layer && l.layer != diagnosis.DialLayer
+		isKnown := l.last.Kind != "" || l.isState || s.IsBack() && l.layer.IsConnection()
+		returnedAfterItsLog := s.IsOpen() && !s.Lasts && seenBack[s.Name].After(n.History.EndOf(s.Name))
+		if isOfLead && isKnown && !returnedAfterItsLog {
 			ofLead = append(ofLead, s)
 		} else {
 			others = append(others, s)
 		}
 	}
 
-	// The log of a router may end before a controller sees it return.
-	ofLead = slices.DeleteFunc(ofLead, func(s health.Subject) bool {
-		return s.IsOpen() && !s.Lasts && seenBack[s.Name].After(n.History.EndOf(s.Name))
-	})
-
 	// Some successes begin no span.
 	for _, f := range datedMembers(g.Members) {
-		if o := f.LastOccurrence(); f.Layer.IsConnection() && o.Until.After(o.Last.Time) && !f.Start.After(onset) {
+		if o := f.LastOccurrence(); f.Layer.IsConnection() && o.Until.After(o.Last.Time) && g.isAtOnset(f.Start) {
 			others = append(others, health.Subject{Record: stateOf(f).Record, IsPrerequisite: true})
 		}
 	}
 	return ofLead, append(others, n.newLinks(g)...)
+}
+
+// isAtOnset reports whether a connection that was lost at a time broke as g began. A later loss may be unrelated.
+func (g *group) isAtOnset(at time.Time) bool {
+	return at.Sub(g.start) <= max(together, g.last.Sub(g.start)/4)
+}
+
+// subjectOfLoss returns a connection that failed in g, with its record.
+func (n *network) subjectOfLoss(g *group, l loss) health.Subject {
+	kinds := connectionsOfLayer[l.layer]
+	if l.first.Kind != "" {
+		kinds = []diagnosis.LinkKind{l.first.Kind}
+	}
+
+	_, end := n.Span(l.node.Name)
+	s := health.Subject{
+		Name: l.node.Name, Record: status.RecordFrom(n.History, l.node, l.first, kinds), Failed: l.last.Time,
+		WatchedUntil:   event.Later(end, n.to),
+		IsNeeded:       l.last.Kind == diagnosis.ControlChannel && l.layer == g.Lead().Layer,
+		IsPrerequisite: l.layer != diagnosis.BindLayer && g.isAtOnset(l.since) || l.layer == diagnosis.DialLayer,
+	}
+	if l.node.Kind() == diagnosis.Controller {
+		s.Name = l.last.Peer
+	}
+	if back := s.Fate().Sign; n.Wakings[l.node.Name].Contain(back.At, back.At) {
+		back.At = event.Later(s.Failed, l.last.Last) // the fault ended while the laptop slept
+		s.Record = s.Record.With(back)
+	}
+	return n.unlessRetired(s, l.last.Peer, l.node.Name)
+}
+
+// watchOf reports whether the log of a node would show the return of a connection, and whether it goes on for long
+// enough to show that there is none: until another is back, if one is. The log of a controller or a router goes on in
+// silence, unless it ends amid retries.
+func (n *network) watchOf(g *group, in *health.Incident, l loss, firstBack time.Time) (showsReturn, lasts bool) {
+	_, end := n.Span(l.node.Name)
+	goesOn := !end.Before(event.Later(firstBack, g.last))
+	kind := n.Inventory.Node(l.node.Name).Kind
+	isServer := kind == inventory.Controller || kind == inventory.Router
+	if !l.isState || n.HidesSuccesses(l.node.Name) || !isServer && !goesOn {
+		return false, false
+	}
+
+	switch {
+	case !mayLast(g.Lead(), l.last.Kind):
+		return true, false
+	case l.layer == diagnosis.LinkLayer:
+		return true, in.WatchedUntil.Sub(g.last) <= maxLinkBackoff
+	case in.IsCutShort && !n.needsSuccess(g.Lead()):
+		return true, false
+	}
+	return true, goesOn || firstBack.IsZero()
 }
 
 // mayLast reports whether a connection that stays down can keep the incident of a lead open. An excerpt may lack its
