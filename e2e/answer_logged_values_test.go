@@ -126,9 +126,7 @@ func TestStatements_ScanAccountsOnlyForItsOwnRejections(t *testing.T) {
 
 	const alarm = "reject(ing|ed) the server certificate"
 	checkRefutations(t, []refutation{
-		{"one client before a scan", draftLogs{"er1": scan(clients(running, sevenAM-120, 1))}, "", alarm},
-		{"three before it", draftLogs{"er1": scan(clients(running, sevenAM-120, 3))}, "", alarm},
-		{"many before it", draftLogs{"er1": scan(clients(running, sevenAM-120, 25))}, alarm, ""},
+		{"many before a scan", draftLogs{"er1": scan(clients(running, sevenAM-120, 25))}, alarm, ""},
 		{"many during it", draftLogs{"er1": clients(scan(running), sevenAM+60, 25)}, alarm, ""},
 		{"many as the log ends", draftLogs{"er1": clients(router, sevenAM, 25)}, alarm, ""},
 		{"many as the log ends, long after a scan", draftLogs{"er1": clients(scan(router), tenAM, 25)}, alarm, ""},

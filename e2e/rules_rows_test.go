@@ -67,7 +67,7 @@ func TestRows_EachChangesItsFixture(t *testing.T) {
 			}
 			files := fixture.files(t, messages)
 			with := listFindings(withLastLines(diagnoseFiles(t, files)))
-			if fixture.Without == nil { // a near miss
+			if fixture.Without == nil {
 				if !slices.Equal(with, fixture.With) {
 					t.Errorf("got\nwith: %q\nwant\nwith: %q", with, fixture.With)
 				}

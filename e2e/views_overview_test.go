@@ -101,7 +101,7 @@ func TestAnswer_SaysWhetherDialsEverWorked(t *testing.T) {
 		want, not string
 	}{
 		"they worked": {
-			func(_, host *glanceLog) { host.serve("vault", "10.1.1.7:80", 0, 20) }, "dials worked until 2 Apr 09:20:00", "",
+			func(_, host *glanceLog) { host.serve("vault", "10.1.1.7:80", 0, 20) }, "Dials worked until at least 2 Apr 09:20:00", "",
 		},
 		"a new service": {
 			func(client, host *glanceLog) {
@@ -143,7 +143,7 @@ func TestState_ServiceThatLostItsHost(t *testing.T) {
 	dir := host.write(t, t.TempDir(), "host.log")
 
 	zlogtest.CheckText(t, runUnwrapped(t, "state", dir), `\? wiki .*lost its last known host at 09:20:00`, "✔ wiki")
-	zlogtest.CheckText(t, runUnwrapped(t, dir), "Service wiki lost its last known host at 09:20:00", "")
+	zlogtest.CheckText(t, runUnwrapped(t, dir), "Service wiki lost its last known host or terminator at 09:20:00", "")
 }
 
 func TestTimelineAround_RestartIsOneRow(t *testing.T) {

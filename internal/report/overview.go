@@ -55,7 +55,7 @@ func serviceTable(r *diagnosis.Result, o *diagnosis.Overview, maxRows int) summa
 		t.Add(serviceCells(r, clock, &o.Services[i], twins[o.Services[i].KnownBy])...)
 	}
 	markOf := func(row summary.Row) string { return strings.Fields(row.Cells[0])[0] }
-	isQuiet := func(row summary.Row) bool { return row.Cells[5] == "" || row.Cells[5] == "recovered" }
+	isQuiet := func(row summary.Row) bool { return row.Cells[5] == "" }
 	slices.SortStableFunc(t.Rows, func(a, b summary.Row) int {
 		const order = "✘?●✔·"
 		return cmp.Or(generic.Btoi(isQuiet(a))-generic.Btoi(isQuiet(b)),

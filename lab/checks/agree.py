@@ -668,7 +668,7 @@ def services(case):
         worked = [records[t["service"]]["worked"] for t in impact.get("dials", []) if t["service"] in records]
         if re.search(r"[Nn]o dial (to it )?has worked", impact.get("statement", "")) and any(w["count"] for w in worked):
             yield f"{finding['id']} says that no dial has worked, but `state` counts some"
-        until = re.search(r"dials worked until (\S+Z)", impact.get("statement", ""))
+        until = re.search(r"Dials worked until at least (\S+Z)", impact.get("statement", ""))
         if until and abs(time(until[1]) - max(time(w["last"]) for w in worked)) > SLACK:
             yield f"{finding['id']} says that dials worked until {until[1]}, but `state` has another last success"
 

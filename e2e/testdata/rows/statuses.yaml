@@ -258,7 +258,7 @@ state-lasts/other-link:
     er1: [07:00 router-starts er1, 09:00..09:20 link-fails er2 i/o_timeout, 09:20:30 link-back er2, 09:23 router-runs]
     er3: [07:00 router-starts er3, 09:00..09:18/2m link-fails er2 i/o_timeout]
   with: [dial-no-path ongoing 09:00-, '> link-dial-fails ongoing 09:00-']
-  without: [dial-no-path over 09:00-09:21, '> link-dial-fails over 09:00-09:21']
+  without: [dial-no-path unknown 09:00-09:20, '> link-dial-fails unknown 09:00-09:20']
 
 # The router has its control channel and its terminator back, but no link yet.
 state-lasts/no-link:
@@ -307,3 +307,45 @@ retired:
       - 09:25 router-deleted er2
   with: [dial-router-disconnected over 09:00-09:25]
   without: [dial-router-disconnected unknown 09:00-09:00:02]
+
+# One of two links is back. The other has not returned hours later.
+state-lasts/second-link:
+  logs:
+    er1:
+      - 07:00 router-starts er1
+      - 09:00..09:20 link-fails er2 i/o_timeout
+      - 09:00..09:20 link-fails er3 i/o_timeout
+      - 09:22 link-back er2
+      - 13:00 router-runs
+  with: [link-dial-fails ongoing 09:00-]
+
+# A router stops dialing a controller, and keeps its others. That controller may have been removed.
+state-lasts/no-longer-tried:
+  logs:
+    er1:
+      - 07:00 router-starts er1
+      - 09:00 control-lost ctrl3
+      - 09:00:05..09:20/15s control-fails ctrl3 connect:_connection_refused
+      - 09:21..13:00/10m router-runs
+  with: [router-cannot-reach-controller unknown 09:00:05-09:19:50]
+
+# Dials to two backends fail. Only one is dialed again, and it works.
+works-again/one-is-dialed:
+  logs:
+    db1:
+      - 07:00 tunneler-starts db1 er1
+      - 09:00..09:20/30s backend-fails wiki connection_refused
+      - 09:00..09:20/30s backend-fails git connection_refused
+      - 09:21..13:00/5m dial-arrives wiki
+  with: [host-server-unreachable over 09:00-09:20]
+
+# The new terminator is gone after two minutes, and nobody dials.
+state-lasts/terminator-does-not-stay:
+  logs:
+    ctrl1:
+      - 07:00 controller-starts ctrl1
+      - 09:00..09:20/20s circuit-fails wiki
+      - 09:21 terminator-added wiki
+      - 09:23 terminator-removed wiki
+      - 09:30..13:00/10m controller-runs
+  with: [dial-nobody-hosts ongoing 09:00- (asks for a log)]

@@ -1,7 +1,6 @@
 package dial
 
 import (
-	"cmp"
 	"slices"
 
 	"zlog/internal/data/event/capture"
@@ -47,7 +46,6 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 	case len(d.successes) == 0:
 		d.Missing = append(d.Missing, "logs that cover a dial of "+d.Service)
 	case attributed:
-		d.scope = cmp.Or(d.scope, "The logs show no dial from "+d.client.node.Label()+".")
 		d.Missing = append(d.Missing, "the log from the client that cannot dial "+d.Service)
 	default:
 		d.Missing = append(d.Missing,

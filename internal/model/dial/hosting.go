@@ -97,7 +97,7 @@ func (n *Network) hostingOf(service string) *hosting {
 	return cmp.Or(n.hostings[n.names.Services.Name(service)], &hosting{})
 }
 
-// removeTerminator notes that a service lost a terminator. If that was its last, and it was hosted only for seconds in
+// removeTerminator notes that a service lost a terminator. If that was its last, and it was hosted only for minutes in
 // which no dial succeeded, those terminators repaired nothing.
 func (n *Network) removeTerminator(service, id string, line *event.Match) {
 	h := n.hostings[service]
@@ -111,7 +111,7 @@ func (n *Network) removeTerminator(service, id string, line *event.Match) {
 	h.emptied = n.cite(line)
 	from := h.hostedAt[h.settled]
 	_, wasUsed := health.FirstBetween(n.successesOn(route{service: service}), from, h.emptied.At)
-	if !wasUsed && h.emptied.At.Sub(from) < event.Nearby {
+	if !wasUsed && h.emptied.At.Sub(from) < event.Related {
 		h.hostedAt, h.hostedBy = h.hostedAt[:h.settled], h.hostedBy[:h.settled]
 	}
 	h.settled = len(h.hostedAt)

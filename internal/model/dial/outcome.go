@@ -34,11 +34,8 @@ func (n *Network) outcomes(service string) []*observation {
 	for i := 0; service == "" && i < len(n.orderedLogs); i++ {
 		all = append(all, n.orderedLogs[i].observations...)
 	}
-	n.outcomesOf[service] = slices.DeleteFunc(all, func(o *observation) bool {
-		// A router reports that it passed a dial on, whatever becomes of it.
-		onlyForwarded := o.ok && o.loggedBy == dialstep.Egress
-		return o.superseded || o.firstTime().IsZero() || onlyForwarded
-	})
+	isUnsettled := func(o *observation) bool { return o.superseded || o.firstTime().IsZero() }
+	n.outcomesOf[service] = slices.DeleteFunc(all, isUnsettled)
 	return n.outcomesOf[service]
 }
 

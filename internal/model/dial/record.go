@@ -69,9 +69,12 @@ func (n *Network) wouldShowSuccess(d *Dial) bool {
 		return true
 	}
 
+	last := d.lastAttempt()
 	succeedsAt := func(step dialstep.Step) func(*processLog) bool {
 		return func(l *processLog) bool {
-			return l.steps[step] && slices.ContainsFunc(l.observations, func(o *observation) bool { return o.ok })
+			coversDials := last.Sub(event.Later(l.end(), l.node.WatchedUntil)) <= event.Related
+			return l.steps[step] && coversDials &&
+				slices.ContainsFunc(l.observations, func(o *observation) bool { return o.ok })
 		}
 	}
 	if hosts := n.hostLogs(d.Service); len(hosts) > 0 && generic.Every(hosts, succeedsAt(dialstep.Host)) {
@@ -140,6 +143,9 @@ func (n *Network) mayBeListed(service string, m *event.Match) bool {
 // lossOf returns the line in which a service lost its last known host or terminator, or nil.
 func (n *Network) lossOf(service string) *event.Match {
 	_, left := n.lastHostLeft(&Dial{Service: service, all: n.byService[service]})
+	if id := n.names.Services.IDOf[service]; id != "" && n.names.Services.Name(id) != service { // it was renamed
+		return nil
+	}
 	return cmp.Or(left, n.emptied(service))
 }
 
@@ -157,12 +163,17 @@ func (n *Network) Losses() (all []diagnosis.HostLoss) {
 }
 
 // UntracedLoss returns when terminators that are older than the logs were last removed, if the logs would show a new
-// one, and have neither that nor a successful dial since. Otherwise it returns the zero time.
+// one, and have neither that nor a later successful dial. Otherwise it returns the zero time.
 func (n *Network) UntracedLoss() (at diagnosis.Time) {
 	for _, t := range generic.Filter(n.removals(), func(t turn) bool { return t.service == unnamedServices }) {
 		at.Time = t.line.At
 	}
 	isLater := func(m *event.Match) bool { return n.timeOf(m).After(at.Time) }
+	for _, h := range n.hostings { // a service that moves gets its new terminator first
+		if len(h.live) > 0 && at.Sub(h.hostedAt[len(h.hostedAt)-1]) < event.Unrelated {
+			return diagnosis.Time{}
+		}
+	}
 	if !n.showsHostingAt(at.Time) || slices.ContainsFunc(n.registered, isLater) ||
 		len(successfulDials(n.outcomes(""), at.Time, n.lastLine)) > 0 {
 		return diagnosis.Time{}

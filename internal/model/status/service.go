@@ -127,12 +127,8 @@ func (s Service) RecordAfter(hist *history.History, failed dial.Failed, until ti
 		signs[i].At = event.Later(signs[i].At, failed.Last)
 	}
 
-	// Too few dials may have failed again to be an incident of their own.
 	if line := dials.LastRemoval(s.Name); line != nil && line.At.Sub(failed.Last) <= event.Unrelated {
 		signs = append(signs, subject.Fails(line, "Service "+s.Name+" lost its last terminator again"))
-	}
-	if last := Of(hist, s, event.Later(until, first.At).Add(event.Nearby)); last.Condition == subject.Failing {
-		signs = append(signs, subject.Fails(last.Line, "The last dial to "+s.Name+" failed again"))
 	}
 	return subject.NewRecord(signs...)
 }

@@ -118,8 +118,8 @@ func (a *Answer) lossNotes(r *diagnosis.Result) (out []string) {
 	}
 
 	if n := len(services); n > 0 {
-		format := textutil.Plural(n, "Service %s lost its last known host at %s, and no new terminator is logged.",
-			"Services %s had lost their last known hosts by %s, and no new terminators are logged.")
+		format := textutil.Plural(n, "Service %s lost its last known host or terminator at %s.",
+			"Services %s had lost their last known hosts or terminators by %s.")
 		out = append(out, fmt.Sprintf(format, textutil.AndAtMost(services, 2, "others"), a.Clock.At(last)))
 	}
 	return out

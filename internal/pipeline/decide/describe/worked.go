@@ -17,7 +17,8 @@ func whetherDialsWorked(c *finding.Linked, impact *diagnosis.Impact) string {
 		isOpen := c.Status() != diagnosis.Resolved && r.Worked.Last.Sub(tally.First.Time) <= event.Simultaneous
 		switch neverWorked := r.Worked.Count == 0 && r.ShowsSuccess && len(impact.Dials) == 1; {
 		case isOpen && neverWorked && event.HasDate(r.Appeared.Time):
-			return "The service appeared at " + r.Appeared.UTC().Format(time.RFC3339) + ", and no dial has worked."
+			at := r.Appeared.UTC().Format(time.RFC3339)
+			return "The service appeared at " + at + ", and no dial has worked in these logs."
 		case isOpen && neverWorked:
 			return "No dial to it has worked in these logs."
 		case !isOpen || !event.HasDate(r.Worked.Last.Time):
@@ -29,5 +30,5 @@ func whetherDialsWorked(c *finding.Linked, impact *diagnosis.Impact) string {
 	if last.IsZero() {
 		return ""
 	}
-	return "In these logs, dials worked until " + last.UTC().Format(time.RFC3339) + "."
+	return "Dials worked until at least " + last.UTC().Format(time.RFC3339) + "."
 }

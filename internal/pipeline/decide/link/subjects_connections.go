@@ -17,9 +17,6 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// maxLinkBackoff is the hour that a router may wait before it redials a link, plus a margin.
-const maxLinkBackoff = time.Hour + event.Related
-
 // connectionsOfLayer lists the kinds of connection whose return shows that a layer works again.
 var connectionsOfLayer = map[diagnosis.Layer][]diagnosis.LinkKind{
 	diagnosis.ProcessLayer: {diagnosis.ControlChannel, diagnosis.Authentication, diagnosis.EdgeRouter},
@@ -68,7 +65,7 @@ func (n *network) connectionsOf(g *group, in *health.Incident) (ofLead, others [
 	for i, l := range losses {
 		s := all[i]
 		s.ShowsReturn, s.Lasts = n.watchOf(g, in, l, firstBack)
-		s.IsNeeded = s.IsNeeded || l.layer == diagnosis.LinkLayer && needsLink
+		s.IsNeeded = s.IsNeeded || l.layer == diagnosis.LinkLayer && (needsLink || g.Lead().Layer == l.layer)
 
 		isOfLead := l.layer == g.Lead().Layer && l.layer != diagnosis.DialLayer
 		isKnown := l.last.Kind != "" || l.isState || s.IsBack() && l.layer.IsConnection()
@@ -108,7 +105,7 @@ func (n *network) subjectOfLoss(g *group, l loss) health.Subject {
 		IsNeeded:       l.last.Kind == diagnosis.ControlChannel && l.layer == g.Lead().Layer,
 		IsPrerequisite: l.layer != diagnosis.BindLayer && g.isAtOnset(l.since) || l.layer == diagnosis.DialLayer,
 	}
-	if l.node.Kind() == diagnosis.Controller {
+	if l.node.Kind() == diagnosis.Controller || l.layer == diagnosis.LinkLayer && l.last.Peer != "" {
 		s.Name = l.last.Peer
 	}
 	if back := s.Fate().Sign; n.Wakings[l.node.Name].Contain(back.At, back.At) {
@@ -133,21 +130,25 @@ func (n *network) watchOf(g *group, in *health.Incident, l loss, firstBack time.
 	switch {
 	case !mayLast(g.Lead(), l.last.Kind):
 		return true, false
-	case l.layer == diagnosis.LinkLayer:
-		return true, in.WatchedUntil.Sub(g.last) <= maxLinkBackoff
+	case l.layer == diagnosis.LinkLayer: // a router waits for up to an hour before it redials
+		return true, true
 	case in.IsCutShort && !n.needsSuccess(g.Lead()):
 		return true, false
 	}
 	return true, goesOn || firstBack.IsZero()
 }
 
-// mayLast reports whether a connection that stays down can keep the incident of a lead open. An excerpt may lack its
-// return. The success that ended the lead stands for it, except that the reconnect to one controller seems to end the
-// failures toward all.
+// mayLast reports whether a connection that stays down can keep the incident of a lead ongoing. An excerpt may lack its
+// return, and a node whose retries have stopped may no longer want it. The success that ended the lead stands for it,
+// except that the reconnect to one controller seems to end the failures toward all.
 func mayLast(lead *finding.Failure, kind diagnosis.LinkKind) bool {
-	o := lead.LastOccurrence()
-	isOneOfSeveral := kind == diagnosis.ControlChannel || kind == diagnosis.RouterLink
-	return o.Status == diagnosis.Ongoing || o.FellSilent || o.Status == diagnosis.Resolved && isOneOfSeveral
+	switch o := lead.LastOccurrence(); {
+	case o.Status != diagnosis.Resolved:
+		return o.Status == diagnosis.Ongoing
+	case o.FellSilent:
+		return !lead.Of.Retried
+	}
+	return kind == diagnosis.ControlChannel || kind == diagnosis.RouterLink
 }
 
 // newLinks returns the links that the routers at fault got as the failures stopped. Links back off for longer than a

@@ -3,6 +3,7 @@ package link
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/base/generic"
@@ -106,8 +107,8 @@ func (n *network) withAbsences(node string, back subject.Sign, at time.Time) sub
 }
 
 // unlessRetired returns s, or else that one of the nodes without which it cannot return is gone for good: a router that
-// was deleted well after the failure, or a client that was shut down. Stopping a host brings no service back. A router
-// is also deleted only to be created again, so the logs must go on for a while.
+// was deleted well after the failure, a removed member, or a client that was shut down. Stopping a host brings no
+// service back. A router is also deleted only to be created again, so the logs must go on for a while.
 func (n *network) unlessRetired(s health.Subject, names ...string) health.Subject {
 	for _, name := range names {
 		if s.IsBack() || name == "" {
@@ -121,6 +122,10 @@ func (n *network) unlessRetired(s health.Subject, names ...string) health.Subjec
 				s.Record = subject.NewRecord(subject.Retires(m, diagnosis.WithRole("Router", name)+" was deleted"))
 				s.IsNeeded = true
 			}
+		}
+		member, _, _ := strings.Cut(name, ".") // a router may know only the hostname of a controller
+		if m := n.History.Removal(member); m != nil && m.At.After(s.Failed) {
+			s.Record = subject.NewRecord(subject.Retires(m, member+" was removed from the cluster"))
 		}
 		if stop := status.ShutdownAfter(n.History, name, s.Failed); stop.Line != nil {
 			if isClient(n.History.Node(name)) && !n.Dials.IsHost(name) {
