@@ -60,13 +60,16 @@ func (n *Network) Turns(from, to time.Time) []diagnosis.Moment {
 
 // dialAt returns the node of the dial that succeeded or failed at a time, and its line unless that was folded.
 func (d *Dial) dialAt(ok bool, at time.Time) *event.Match {
-	for _, o := range selectDials(d.all, ok, at, at) {
-		if o.folded {
-			return &event.Match{Node: o.log.node.Name, At: at}
-		}
-		return &event.Match{Node: o.log.node.Name, At: at, Source: o.source, Line: o.line}
+	dials := selectDials(d.all, ok, at, at)
+	if len(dials) == 0 {
+		return nil
 	}
-	return nil
+
+	line := &event.Match{Node: dials[0].log.node.Name, At: at}
+	if !dials[0].folded {
+		line.Source, line.Line = dials[0].source, dials[0].line
+	}
+	return line
 }
 
 // removals returns a turn for each terminator that was removed, in order.
