@@ -666,7 +666,8 @@ def services(case):
     for finding in incidents(case.report):
         impact = finding.get("impact", {})
         worked = [records[t["service"]]["worked"] for t in impact.get("dials", []) if t["service"] in records]
-        if re.search(r"[Nn]o dial (to it )?has worked", impact.get("statement", "")) and any(w["count"] for w in worked):
+        denies_success = re.search(r"[Nn]o dial (to it )?has worked", impact.get("statement", ""))
+        if denies_success and any(w["count"] for w in worked):
             yield f"{finding['id']} says that no dial has worked, but `state` counts some"
         until = re.search(r"Dials worked until at least (\S+Z)", impact.get("statement", ""))
         if until and abs(time(until[1]) - max(time(w["last"]) for w in worked)) > SLACK:
@@ -680,7 +681,8 @@ def service_counts(case):
     if not logs or any(source.get("repeats") for source in case.report["sources"]):
         return
     lines = [line for log in logs.values() for line in log]
-    arrivals = Counter(m[1] for line in lines if (m := re.search(r"hosted_service\[(.*?)\].*incoming connection", line)))
+    arrival = re.compile(r"hosted_service\[(.*?)\].*incoming connection")
+    arrivals = Counter(m[1] for line in lines if (m := arrival.search(line)))
     others = sum("incoming connection" not in line and "ircuit" in line for line in lines)
     for record in case.run("state").data["services"]:
         name, worked = record["service"], record["worked"]["count"]

@@ -37,9 +37,8 @@ class Views:
         elif text[0] == "✔":
             self.case.grade = "green"
         else:
-            self.case.grade = (
-                "all-clear" if ALL_CLEAR.search(opening) else "no proof" if "only sign of a recovery" in opening else "resolved"
-            )
+            plain = "no proof" if "only sign of a recovery" in opening else "resolved"
+            self.case.grade = "all-clear" if ALL_CLEAR.search(opening) else plain
         return {"ongoing": BROKEN, "unknown": OPEN}.get(self.case.grade, WELL)
 
     def dial(self) -> str:

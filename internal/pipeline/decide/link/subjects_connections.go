@@ -221,7 +221,7 @@ func (n *network) lossesIn(g *group) (all []loss) {
 				continue
 			}
 			if attempts[k] == nil {
-				attempts[k] = &health.Span{Event: connection.Event{Peer: k.peer}}
+				attempts[k] = &health.Span{Peer: k.peer}
 				isState := (n.needsSuccess(f) || isLinkFailure(f)) && f.LastOccurrence().Status == diagnosis.Ongoing
 				all = append(all, loss{node, attempts[k], attempts[k], e.Line.At, f.Layer, isState})
 			}
