@@ -23,6 +23,7 @@ var sharedWords = []string{
 	"connection handler error", "connection handler error for", "error performing cluster.", "unable to dial",
 	"unexpected fault address", "unable to create share", "unable to create private access",
 	"Migrated", "datastore from", "Main process exited, code=exited, status=",
+	"created xgress listener [", "starting ApiConfig to listen and serve tls on",
 }
 
 // spelledMessages returns the literal message texts of each signature, without quotes. It leaves out known bugs, which

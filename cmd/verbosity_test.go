@@ -93,10 +93,10 @@ func TestVerbosity_VerboseIsTheNextScreen(t *testing.T) {
 	testscope.SkipUnlessExhaustive(t)
 	dir := filepath.Join(networkFixtures, "site-uplink-down")
 	out, _, _ := zlog(t, "", dir, "--verbose")
-	if n := strings.Count(out, "\n"); n > 160 || strings.Contains(out, "lead-ended") {
+	if n := strings.Count(out, "\n"); n > 160 || strings.Contains(out, "works-again") {
 		t.Errorf("%d lines, or the name of a row:\n%s", n, out)
 	}
-	if out, _, _ = zlog(t, "", "rules", "trace", "uplink-down", dir); !strings.Contains(out, "- lead-ended: ") {
+	if out, _, _ = zlog(t, "", "rules", "trace", "uplink-down", dir); !strings.Contains(out, "- works-again: ") {
 		t.Errorf("the trace lacks the rows:\n%s", out)
 	}
 }

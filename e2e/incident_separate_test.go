@@ -118,7 +118,7 @@ func TestIncidents_ConcurrentBackends(t *testing.T) {
 		}, "[crm] 09:00 ongoing; [wiki] 09:30 unknown"},
 		{"both have ended", map[string][]phase{
 			"alice": {backendFails(60, 120, "crm", refused)}, "bob": {backendFails(90, 150, "wiki", refused)},
-		}, "[crm] 09:00 over; [wiki] 09:30 over"},
+		}, "[crm] 09:00 unknown; [wiki] 09:30 unknown"},
 		{"timeouts on two hosts", map[string][]phase{
 			"alice": {backendFails(60, 240, "crm", silent)}, "bob": {backendFails(90, 240, "wiki", silent)},
 		}, "[crm] 09:00 ongoing; [wiki] 09:30 ongoing"},

@@ -11,6 +11,10 @@ import (
 // whetherDialsWorked says until when the dials of an open incident worked, or that none has. It returns "" if some
 // still work, if the services differ in that, or if no log would show a success.
 func whetherDialsWorked(c *finding.Linked, impact *diagnosis.Impact) string {
+	if lead := c.Incident.Lead(); !lead.OnDemand && lead.Layer != diagnosis.BindLayer { // the answer is not about dials
+		return ""
+	}
+
 	var last time.Time
 	for _, tally := range impact.Dials {
 		r := c.Scope.Dials.Record(tally.Service)
