@@ -179,10 +179,11 @@ func TestReport_RedactsTheOverview(t *testing.T) {
 	router := glanceLog{
 		zlogtest.GoLine("09:00:00", "info", "created xgress listener [edge] at [tls:10.44.3.9:3022]"),
 		zlogtest.GoLine("09:00:01", "info", "started Xlink listener with binding [transport] advertising [tls:kestrel:3022]"),
+		zlogtest.GoLine("09:00:01", "info", "started Xlink listener with binding [transport] advertising [tls:edge:3023]"),
 	}
 	dir := router.write(t, host.write(t, t.TempDir(), "host.log"), "router.log")
 
-	const private = `registry|[✔·"] ?backup|10\.44\.3\.9|kestrel`
+	const private = `registry|[✔·"] ?backup|10\.44\.3\.9|kestrel|edge:3023`
 	for _, format := range []string{"markdown", "html", "json", "brief"} {
 		zlogtest.CheckText(t, runUnwrapped(t, "report", "-o", format, "--level", "off", dir), "registry.*kestrel", "")
 		zlogtest.CheckText(t, runUnwrapped(t, "report", "-o", format, dir), "service-", private)
