@@ -189,3 +189,12 @@ func TestReport_RedactsTheOverview(t *testing.T) {
 		zlogtest.CheckText(t, runUnwrapped(t, "report", "-o", format, dir), "service-", private)
 	}
 }
+
+func TestReport_KeepsTheIDOfAService(t *testing.T) {
+	t.Parallel()
+	const id = "7Kq2WmZr4XbT9vLc1NpHsd"
+	router := glanceLog{zlogtest.GoLine("09:00:00", "info", "sending dial request to sdk",
+		"circuitId", "c1", "serviceId", id, "func", "github.com/openziti/ziti/router/xgress_edge.(*dialer).Dial")}
+	dir := router.write(t, t.TempDir(), "router.log")
+	zlogtest.CheckText(t, runUnwrapped(t, "report", "-o", "json", dir), `"service": ?"`+id, "word-")
+}
