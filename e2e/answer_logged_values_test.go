@@ -172,3 +172,27 @@ func TestDial_NoDialFromClient(t *testing.T) {
 		}
 	}
 }
+
+func TestStatements_ScanIsNoRejection(t *testing.T) {
+	t.Parallel()
+	fails := func(log draftLog, from, to, interval int, host, err string) draftLog {
+		return log.every(from, to, interval, "error", "handshake failed", "error", err, "remote", host+":40112")
+	}
+	const rejection, probe = "remote error: tls: bad certificate", "tls: unsupported SSLv2 handshake received"
+	router := draftLog{}.routerStarts(sixAM, "er1").idle(sixAM, nineAM)
+	probed := fails(router, sevenAM+120, sevenAM+360, 8, "198.51.100.9", probe)
+	scanned := fails(probed, sevenAM+121, sevenAM+360, 8, "198.51.100.9", rejection)
+	clients := func(log draftLog, n int) draftLogs {
+		for i := range n {
+			log = fails(log, sevenAM+15*i, sevenAM+15*i+1, 1, fmt.Sprint("192.0.2.", i+1), rejection)
+		}
+		return draftLogs{"er1": log}
+	}
+
+	checkRefutations(t, []refutation{
+		{"two strays before a scan", clients(scanned, 2), "No problems found", "rejecting"},
+		{"many clients during a scan", clients(scanned, 30), "reject", "No problems found"},
+		{"many clients in a short log of errors", clients(nil, 30), "reject", "No problems found"},
+		{"many clients beside probes", clients(probed, 30), "reject", "No problems found"},
+	})
+}
