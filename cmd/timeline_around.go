@@ -50,6 +50,9 @@ func (e *env) listChangesAround(c *cobra.Command, in *inputFlags, paths []string
 	if slices.ContainsFunc(r.Sources, func(s diagnosis.Source) bool { return s.Error != "" }) {
 		e.exitCode = exitError
 	}
+	if r.Timeline.To.IsZero() { // a log with only successful dials shows no node
+		r.Timeline.From.Time, r.Timeline.To.Time = summary.LogTimeRange(r)
+	}
 	period := loader.PeriodsAround(at.Resolve(r.Timeline.From.Time, r.Timeline.To.Time), e.outputZone())[0]
 	survey.Unfolded = e.verbose
 	changes := survey.ChangesIn(latest, period)

@@ -59,6 +59,16 @@ func TestState_ListsWhatStoppedBeforeWhatWorks(t *testing.T) {
 	zlogtest.CheckText(t, runUnwrapped(t, "state", "--at", "09:10", dir), "use --until", "✔ crm")
 }
 
+func TestAround_LogWithOnlySuccesses(t *testing.T) {
+	t.Parallel()
+	var host glanceLog
+	host.serve("wiki", "10.1.1.5:80", 0, 29)
+	host.serve("crm", "10.1.1.6:80", 0, 119)
+	dir := host.write(t, t.TempDir(), "host.log")
+
+	zlogtest.CheckText(t, runUnwrapped(t, "timeline", "--around", "09:30", dir), "Dials to wiki stopped", "to crm")
+}
+
 func TestState_FoldsHealthyServices(t *testing.T) {
 	t.Parallel()
 	var host glanceLog

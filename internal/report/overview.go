@@ -21,7 +21,7 @@ var statusNotes = map[diagnosis.DialStatus]string{
 	diagnosis.DialsFail:        "failing",
 	diagnosis.DialsRecovered:   "recovered",
 	diagnosis.DialsResolved:    "no success is logged after the incident",
-	diagnosis.DialsUnconfirmed: "the last dial failed",
+	diagnosis.DialsUnconfirmed: "dials failed, and no recovery is proven",
 	diagnosis.DialsOutdated:    "not dialed since an outage began or its host left",
 	diagnosis.DialsAtRisk:      "other dials may fail",
 	diagnosis.DialsBlocked:     "a client cannot dial it",

@@ -39,14 +39,14 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 	case d.client == nil && knownToWork, d.client != nil && hasSucceeded(d.client):
 		d.Step = dialstep.None
 	case d.client == nil:
-		d.Missing = append(d.Missing, "the log from the client that cannot dial "+d.Service)
+		d.Missing = append(d.Missing, "the log from any client that cannot dial "+d.Service)
 	case intercepts && n.onlyClient != nil && len(d.all) == 0 && n.others.worksFor(d.Service):
 		d.blame(d.client, dialstep.Intercept, dialreason.NotCaught)
 		d.originLines = append(d.originLines, d.client.intercepted[d.Service])
 	case len(d.successes) == 0:
 		d.Missing = append(d.Missing, "logs that cover a dial of "+d.Service)
 	case attributed:
-		d.Missing = append(d.Missing, "the log from the client that cannot dial "+d.Service)
+		d.Missing = append(d.Missing, "the log from any client that cannot dial "+d.Service)
 	default:
 		d.Missing = append(d.Missing,
 			hostLogRequest(d)+" or from the client's edge router, to show whose dials succeeded")

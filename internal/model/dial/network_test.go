@@ -101,8 +101,8 @@ func TestDial_FailingStep(t *testing.T) {
 			newMatch("client", 1, at("07:00:00"), effect.DialName, "self client", "client anna"),
 			newMatch("client", 2, at("07:00:01"), effect.DialName, "role client", "sees yes", "service billing"),
 			successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben"),
-		}, "", "the log from the client that cannot dial billing"},
-		"no client log": {[]*event.Match{successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben")}, "", "the log from the client that cannot dial billing"},
+		}, "", "the log from any client that cannot dial billing"},
+		"no client log": {[]*event.Match{successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben")}, "", "the log from any client that cannot dial billing"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := newNetwork(c.lines...).AnalyzeService("billing")
