@@ -214,7 +214,7 @@ func TestUnits_PodOfOtherApplication(t *testing.T) {
 		"beside OpenZiti's":       {own + row, "gw.log", "", "pull"},
 		"in the same namespace":   {own + strings.Replace(row, "shop", "ziti", 1), "gw.log", "pull", ""},
 		"its event":               {own + event, "gw.log", "", "pull"},
-		"it is named":             {own + row, "gw.log", "pod billing-0 were left out", "pull"},
+		"it is named":             {own + row, "gw.log", `^\?.*pod billing-0 were left out`, "pull"},
 		"it may be OpenZiti's":    {row, "gw.log", "pull", ""},
 		"a log is named after it": {own + row, "billing-0.log", "pull", ""},
 	} {

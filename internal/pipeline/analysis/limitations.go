@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/base/textutil"
@@ -218,12 +219,18 @@ func (sess *Session) collectionFailures() []diagnosis.Limitation {
 }
 
 // unassignedLimitations names the failing units and pods that were left out. A site can give OpenZiti's any name.
+// A unit's description tells it from OpenZiti's own, but nothing tells a pod, so that withholds the all-clear.
 func unassignedLimitations(names []string) []diagnosis.Limitation {
 	if len(names) == 0 {
 		return nil
 	}
+
+	id := diagnosis.Unassigned
+	if slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(name, "pod ") }) {
+		id = diagnosis.UnassignedPod
+	}
 	return []diagnosis.Limitation{{
-		ID: diagnosis.Unassigned,
+		ID: id,
 		Reason: "The failures of " + textutil.AndAtMost(names, 3, "others") + " were left out, because no line shows " +
 			"that they concern OpenZiti. If they do, add that program's log",
 	}}

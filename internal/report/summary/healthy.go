@@ -82,7 +82,7 @@ func (a *Answer) openFailureNotes(r *diagnosis.Result) (out []string) {
 	out = append(a.unrecoveredNote(r), a.lossNotes(r)...)
 	out = append(out, a.disconnectionNote(r)...)
 	for _, u := range r.Limitations {
-		if u.ID == diagnosis.Unassigned {
+		if u.ID == diagnosis.Unassigned || u.ID == diagnosis.UnassignedPod {
 			out = append(out, EnsurePeriod(u.Reason))
 		}
 	}

@@ -56,6 +56,9 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 	case r.Reason == diagnosis.FilesSkipped && slices.ContainsFunc(r.Sources, listsDoubtfulProgram):
 		a.Headline = "Not enough data: a container or pod may be down"
 		a.Explanation = "No problems were found in the logs, but a program that is not running logs nothing."
+	case r.Reason == diagnosis.FilesSkipped && r.HasLimitation(diagnosis.UnassignedPod):
+		a.Headline = "Not enough data: a pod is failing, and may not be OpenZiti's"
+		a.Explanation = paragraph(a.openFailureNotes(r)...)
 	case r.Reason == diagnosis.FilesSkipped:
 		a.Headline = "Not enough data: part of the input was not checked"
 		a.Explanation = "No problems were found in the rest."
