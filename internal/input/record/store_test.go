@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"strconv"
@@ -187,5 +188,34 @@ func TestStore_CircuitDividesSeriesOnlyWhereItIsAwaited(t *testing.T) {
 	l.add(2*time.Hour, "gave-up", "", "circuitId", "b")
 	if n := l.Usage().Series; n != 4 {
 		t.Errorf("%d series after an attempt, want 4", n)
+	}
+}
+
+func TestStore_CountsTheMiddleOfALongLoop(t *testing.T) {
+	const turns = 3000
+	l := &testLog{Store: New(nil, BatchBudget)}
+	for i := range turns {
+		at := time.Duration(i) * 10 * time.Second
+		l.add(at, "starting", effect.Starting)
+		if i == turns/2 {
+			l.add(at, "rare", "")
+		}
+		l.add(at+time.Second, "fatal", effect.Crashed)
+	}
+	l.Finish()
+
+	matches, lines := l.Logs()[0].Matches(), map[string]int{}
+	for _, m := range matches {
+		lines[m.Signature] += m.Count
+	}
+	if want := map[string]int{"starting": turns, "fatal": turns, "rare": 1}; !maps.Equal(lines, want) {
+		t.Errorf("got the lines %v, want %v", lines, want)
+	}
+	if len(matches) > turns {
+		t.Errorf("%d turns have %d matches", turns, len(matches))
+	}
+	isCounted := func(m *event.Match) bool { return m.Count > 1 }
+	if slices.ContainsFunc(slices.Concat(matches[:900], matches[len(matches)-900:]), isCounted) {
+		t.Error("turns near an end of the loop are counted together")
 	}
 }

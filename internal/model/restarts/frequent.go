@@ -59,11 +59,18 @@ func Frequent(n *nodes.Node, since time.Time) (diagnosis.Restarts, bool) {
 
 // listRestarts returns the restarts that a node or its supervisor logged, in order.
 func listRestarts(n *nodes.Node) (all []restart) {
-	for i, next := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
-		prev := n.Lifetimes[i]
+	for i, prev := range n.Lifetimes {
+		for turn := 1; turn < prev.Starts(); turn++ { // only the first and the last have a time
+			span := prev.StartOrLaunch().LastAt.Sub(prev.From())
+			all = append(all, restart{at: prev.From().Add(span / time.Duration(prev.Starts()-1) * time.Duration(turn))})
+		}
+		if i == len(n.Lifetimes)-1 {
+			break
+		}
+
 		wasStopped := prev.Exit() == process.ExitSilent && prev.StopRequest() != nil
 		all = append(all, restart{
-			at: next.From(), unseen: prev.Exit() == process.ExitInGap,
+			at: n.Lifetimes[i+1].From(), unseen: prev.Exit() == process.ExitInGap,
 			orderly: prev.Exit() == process.ExitClean || prev.Exit() == process.ExitSnapshot || wasStopped,
 		})
 	}
