@@ -22,7 +22,7 @@ func (m *Matcher) matchIgnoringCase(e *event.Event, n int) int {
 	}
 
 	for _, sig := range m.set.caseless {
-		m.testedRaw = m.testedRaw || sig.testsRaw
+		m.tried = append(m.tried, sig.rawTests...)
 		if !m.hasMatched(sig, n) && sig.testsFieldsOf(e) && sig.holds(&lower) && !anyHolds(sig.Unless, e) {
 			n = m.add(sig, 0, e, n)
 		}

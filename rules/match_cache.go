@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"hash/maphash"
 	"slices"
 	"strings"
@@ -14,12 +15,15 @@ import (
 //
 //	record ─► everything but its time ─► seen before? ─► its signatures and captures
 //
-// A record is cached the second time that it occurs. The first time, only its hash is stored.
+// A record is cached the second time that it occurs. The first time, only its hash is stored. A number that no rule
+// tests, such as the ID of a connection, does not tell records apart.
 type matchCache struct {
 	hashes   [maxCachedRecords]uint64
 	entries  [maxCachedRecords]cacheEntry
 	patterns textutil.Cache[[]*messagePattern] // those that may occur in a value, by its shape
+	isTested func(field string) bool
 	key      []byte
+	slot     uint64 // of key
 	digest   uint64 // the hash of the record that was last passed to lookup; 0 if it cannot be cached
 }
 
@@ -27,9 +31,21 @@ type matchCache struct {
 var digestSeed = maphash.MakeSeed()
 
 type cacheEntry struct {
-	key     string
-	matches []cachedMatch
-	words   uint32 // see hashWords; 0 until it is needed
+	key      string
+	matches  []cachedMatch
+	rawTests []rawTest
+	words    uint32 // see hashWords; 0 until it is needed
+}
+
+// A rawTest is a test of the raw text, which includes the time, with its result for the record that was cached.
+type rawTest struct {
+	*FieldCondition
+	held bool
+}
+
+// fitsRawText reports whether the tests of raw text have the same results for e.
+func (x *cacheEntry) fitsRawText(e *event.Event) bool {
+	return generic.Every(x.rawTests, func(t rawTest) bool { return t.Holds(e) == t.held })
 }
 
 // A cachedMatch is a signature and its captures. Captures that depend on the raw text, which includes the time, are not
@@ -37,6 +53,7 @@ type cacheEntry struct {
 type cachedMatch struct {
 	*Signature
 	captures []event.Field
+	numbers  []*Capture // those of its captures that may read an untested number
 	wording  int32
 }
 
@@ -58,30 +75,40 @@ func (c *matchCache) lookup(e *event.Event) *cacheEntry {
 	for _, s := range [...]string{e.File, e.Func, e.Msg} {
 		key = append(append(key, 0), s...)
 	}
+	numbers := uint64(0)
 	for i := range e.Fields {
 		f := &e.Fields[i]
-		key = append(append(append(append(key, 0), f.Key...), 0), f.Value...)
+		key = append(append(key, 0), f.Key...)
+		if c.ignores(f) {
+			numbers = 31*numbers + maphash.String(digestSeed, f.Value)
+		} else {
+			key = append(append(key, 0), f.Value...)
+		}
 	}
 
 	hash := maphash.Bytes(digestSeed, key)
-	c.key = key
-	c.digest = hash
-
-	if x := &c.entries[hash%maxCachedRecords]; x.key == string(key) {
+	c.key, c.slot, c.digest = key, hash%maxCachedRecords, hash+numbers
+	x := &c.entries[c.slot]
+	if x.key == string(key) {
 		return x
 	}
-	if last := &c.hashes[hash%maxCachedRecords]; *last != hash {
+	if last := &c.hashes[c.slot]; *last != hash {
 		*last = hash
 		return nil
 	}
 
-	x := &c.entries[hash%maxCachedRecords]
 	*x = cacheEntry{}
 	return x
 }
 
-// store fills x with the matches of the record that was last passed to lookup.
-func (c *matchCache) store(x *cacheEntry, matches []event.Match, set *Set) {
+// ignores reports whether f is a number that no rule tests.
+func (c *matchCache) ignores(f *event.Field) bool {
+	isOther := func(r rune) bool { return r < '0' || r > '9' }
+	return f.Value != "" && !strings.ContainsFunc(f.Value, isOther) && !c.isTested(f.Key)
+}
+
+// store fills x with the matches of e, which was last passed to lookup.
+func (c *matchCache) store(x *cacheEntry, e *event.Event, matches []event.Match, set *Set) {
 	x.key = string(c.key)
 	x.matches = make([]cachedMatch, len(matches))
 	for i := range matches {
@@ -96,32 +123,74 @@ func (c *matchCache) store(x *cacheEntry, matches []event.Match, set *Set) {
 		for j := range cached.captures {
 			cached.captures[j].Value = strings.Clone(cached.captures[j].Value)
 		}
+
+		readsNumber := func(from Extractor) bool {
+			value, _ := e.Field(from.Field)
+			return c.ignores(&event.Field{Key: from.Field, Value: value})
+		}
+		for j := range cached.Capture {
+			if slices.ContainsFunc(cached.Capture[j].From, readsNumber) {
+				cached.numbers = append(cached.numbers, &cached.Capture[j])
+			}
+		}
 	}
 }
 
 // wordsOf returns hashWords(e). digest is that of e, which was last passed to lookup, or 0. c may be nil.
 func (c *matchCache) wordsOf(e *event.Event, digest uint64) uint32 {
-	if digest == 0 || c.entries[digest%maxCachedRecords].key != string(c.key) {
+	if digest == 0 || c.entries[c.slot].key != string(c.key) {
 		return hashWords(e)
 	}
 
-	x := &c.entries[digest%maxCachedRecords]
+	x := &c.entries[c.slot]
 	if x.words == 0 {
 		x.words = hashWords(e)
 	}
 	return x.words
 }
 
-// usesRawText reports whether one of the conditions tests a record's raw text.
-func usesRawText(tests ...Condition) bool {
-	return slices.ContainsFunc(tests, func(t Condition) bool {
-		return slices.ContainsFunc(t.Fields, func(f FieldCondition) bool { return f.Field == "text" })
-	})
+// findTestedFields returns the fields whose values decide whether a signature matches, or what it captures.
+func (s *Set) findTestedFields() map[string]bool {
+	tested := map[string]bool{}
+	for _, sig := range s.Signatures {
+		conditions := slices.Concat(sig.When, sig.Unless)
+		for _, harmless := range sig.Harmless {
+			conditions = append(conditions, *cmp.Or(harmless.When, &Condition{}))
+		}
+		for _, c := range conditions {
+			for i := range c.Fields {
+				for f := &c.Fields[i]; f != nil; f = f.Not {
+					tested[f.Field] = true
+					if other, isField := strings.CutPrefix(f.Text, "$"); isField {
+						tested[other] = true
+					}
+				}
+			}
+		}
+		for _, c := range sig.Capture {
+			for _, from := range c.From {
+				tested[from.Field] = tested[from.Field] || from.re != nil
+			}
+		}
+	}
+	return tested
+}
+
+// rawTestsIn returns the parts of some conditions that test a record's raw text.
+func rawTestsIn(tests ...Condition) (found []*FieldCondition) {
+	for _, t := range tests {
+		for i := range t.Fields {
+			if t.Fields[i].Field == "text" {
+				found = append(found, &t.Fields[i])
+			}
+		}
+	}
+	return found
 }
 
 // capturesRawText reports whether the captures or harmless conditions of sig depend on a record's raw text.
 func (sig *Signature) capturesRawText() bool {
-	testsRaw := func(c HarmlessCondition) bool { return c.When != nil && usesRawText(*c.When) }
+	testsRaw := func(c HarmlessCondition) bool { return c.When != nil && rawTestsIn(*c.When) != nil }
 	return slices.ContainsFunc(sig.Harmless, testsRaw) ||
 		slices.ContainsFunc(sig.Capture, func(c Capture) bool {
 			return slices.ContainsFunc(c.From, func(x Extractor) bool { return x.Field == "text" })

@@ -167,6 +167,7 @@ func (s *Set) initLazyIndexes() {
 	s.messages = sync.OnceValue(func() *messageIndex { return newMessageIndex(s.Signatures) })
 	s.codeReasons = sync.OnceValue(s.indexCodes)
 	s.usages = sync.OnceValue(s.findUsages)
+	s.testedFields = sync.OnceValue(s.findTestedFields)
 	s.hints = sync.OnceValue(func() *multimatch.SmallFinder { return newHintFinder(s.network.Mentions) })
 	s.reasons = sync.OnceValue(func() *reasonIndex {
 		var list []*Reason

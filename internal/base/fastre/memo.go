@@ -17,6 +17,7 @@ type Memo struct {
 	shapes  textutil.Cache[[]result]
 	text    string    // the last one that was looked up
 	results *[]result // for its shape
+	last    int       // the result that was last tried
 	shaper  textutil.Shaper
 }
 
@@ -54,8 +55,11 @@ func (m *Memo) apply(r result, text string) result {
 	remembers := m != nil && r.of.digitBlind && len(text) >= minShapeBytes && len(text) <= textutil.MaxCachedBytes
 	if remembers {
 		m.lookUp(text)
-		for _, known := range *m.results {
-			if known.of == r.of && known.isTest == r.isTest {
+		for range *m.results { // the patterns usually come in the order in which they did before
+			if m.last++; m.last >= len(*m.results) {
+				m.last = 0
+			}
+			if known := (*m.results)[m.last]; known.of == r.of && known.isTest == r.isTest {
 				return known
 			}
 		}

@@ -32,7 +32,7 @@ func Btoi(b bool) int {
 
 // Group splits a list into the elements with the same key, in the order in which the keys first appear.
 func Group[T any, K comparable](list []T, key func(T) K) (groups [][]T) {
-	index := map[K]int{}
+	index := make(map[K]int, min(len(list)/2, 1<<12)) // growing it takes longer than filling it
 	for _, element := range list {
 		k := key(element)
 		i, isKnown := index[k]

@@ -40,7 +40,7 @@ func (p Pool) Surges(observed time.Duration) []Outage {
 // find returns the runs of failures, without a success or a longer pause, that count as an outage. A lull would join
 // stray failures to an outage, so it is allowed only where there is none.
 func (p Pool) find(pause, lull time.Duration, counts func(Outage) bool) (found []Outage) {
-	if !OutlastsBurst(FailuresAt(p.Failures)) { // sorting the successes takes far longer
+	if !outlastsBurst(p.Failures) { // sorting the successes takes far longer
 		return nil
 	}
 
@@ -72,15 +72,14 @@ func (p Pool) find(pause, lull time.Duration, counts func(Outage) bool) (found [
 // an outage, which on average begins one interval before the first of them and ends one after the last.
 func (p Pool) isSustained(period Outage) bool {
 	times := period.within(p.Failures)
-	failures := FailuresAt(times)
-	if !OutlastsBurst(failures) {
+	if !outlastsBurst(times) {
 		return false
 	}
 
 	dials := p.Dials(period.From, period.Last)
 	if dials < minDials { // lines that are a minute apart are about different dials, even if different hops logged them
 		dials = 0
-		for _, o := range (&Track{Gap: event.Nearby}).Outages(failures) {
+		for _, o := range (&Track{Gap: event.Nearby}).Outages(FailuresAt(times)) {
 			dials += p.Dials(o.From, o.Last)
 		}
 	}
@@ -92,8 +91,18 @@ func (p Pool) isSustained(period Outage) bool {
 	return dials >= minDials && span > DefaultLimit
 }
 
-// OutlastsBurst reports whether some failed dials, which must be in order, go on for longer than a restart explains.
-func OutlastsBurst(failures []Outage) bool { return slices.ContainsFunc(NewRuns(failures), isLongRun) }
+// outlastsBurst reports whether the failed dials at some sorted times go on for longer than a restart explains.
+func outlastsBurst(times []time.Time) bool {
+	first := 0
+	for i := 1; i < len(times); i++ {
+		if times[i].Sub(times[i-1]) > DefaultLimit {
+			first = i
+		} else if times[i].Sub(times[first]) > RetryGap {
+			return true
+		}
+	}
+	return false
+}
 
 // Runs are failed dials in order, divided wherever they pause.
 type Runs [][]Outage
@@ -101,7 +110,7 @@ type Runs [][]Outage
 // NewRuns returns the runs of some failed dials, which must be in order.
 func NewRuns(failures []Outage) Runs { return SplitAtGaps(failures, DefaultLimit) }
 
-// OutlastBurstIn is like OutlastsBurst, for the failures that begin in [from, to).
+// OutlastBurstIn is like outlastsBurst, for the failures that begin in [from, to).
 func (all Runs) OutlastBurstIn(from, to time.Time) bool {
 	next := sort.Search(len(all), func(i int) bool { return all[i][0].From.After(from) })
 	for _, run := range all[max(0, next-1):] {
