@@ -68,12 +68,6 @@ func (log *Log) findClockJump(witnesses []*Log, theirs map[*Log][]intake.Entry) 
 
 		for _, sh := range all {
 			by, line := sh.firstJump(st)
-			for _, other := range all {
-				if by != 0 && other.steadyAt(line) {
-					by = 0
-				}
-			}
-
 			if by != 0 && !mayBeSlowDisk(by) {
 				i := max(0, sort.SearchInts(starts, line)-1)
 				line -= starts[i]
@@ -173,18 +167,6 @@ func (sh sharedEntries) firstJump(st *intake.Stream) (time.Duration, int) {
 func isDSTChange(before, after time.Time, by time.Duration) bool {
 	return (by.Abs()-time.Hour).Abs() <= 2*jumpTolerance &&
 		!after.Add(-by).Truncate(time.Hour).Equal(before.Truncate(time.Hour))
-}
-
-// steadyAt reports whether the entries around a line show that the clock did not jump there.
-func (sh sharedEntries) steadyAt(line int) bool {
-	i := sort.SearchInts(sh.lines, line)
-	if i == 0 || i == len(sh.pairs) {
-		return false
-	}
-
-	by := sh.pairs[i].diff - sh.pairs[i-1].diff
-	return by.Abs() < minClockJump && offsetHolds(sh.pairs, i-1, -1, jumpMinSpanBefore) &&
-		offsetHolds(sh.pairs, i, 1, jumpMinSpanAfter)
 }
 
 // offsetHolds reports whether the clock offset in ps stays within jumpTolerance of that at index from for at least

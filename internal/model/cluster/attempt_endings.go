@@ -59,9 +59,6 @@ func (index *successIndex) proofAfter(a attempt) *event.Match {
 		return cmp.Or(index.ownSuccessAfter(a), index.addOnHostAfter(a), index.retryAfter(a))
 	case goal == verbAdd:
 		return cmp.Or(index.ownSuccessAfter(a), index.addOnHostAfter(a))
-	case goal == verbInit && a.subject.node != nil && !a.has(capture.Needless):
-		// An init can time out after its bootstrap, so that the one which succeeds only stores the administrator.
-		return cmp.Or(firstLineAfter(index.storedIdentities(a.subject.node), a), index.ownSuccessAfter(a))
 	case goal == verbTransfer, goal != verbRemove && a.subject.name == "":
 		return firstAfter(index.byGoal[goal], a)
 	}

@@ -4,14 +4,12 @@ import (
 	"cmp"
 	"slices"
 	"sort"
-	"strings"
 	"time"
 
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/data/event/fact"
-	"zlog/internal/model/nodes"
 )
 
 // A success is a line which shows that a goal was reached.
@@ -33,8 +31,7 @@ type successIndex struct {
 	byCommand    map[typedCommand][]success // in order
 	addsByWriter map[addedBy][]success      // in order
 
-	raftLines  map[string][]*event.Match      // by node, the lines which show that it runs Raft
-	identities map[*nodes.Node][]*event.Match // the cache of storedIdentities
+	raftLines map[string][]*event.Match // by node, the lines which show that it runs Raft
 }
 
 type goalOf struct {
@@ -75,7 +72,7 @@ func (raft *Raft) indexSuccesses() *successIndex {
 		raft: raft, all: all,
 		byGoal: map[verb][]success{}, bySubject: map[goalOf][]success{}, addsByHost: map[string][]success{},
 		byCommand: map[typedCommand][]success{}, addsByWriter: map[addedBy][]success{},
-		raftLines: map[string][]*event.Match{}, identities: map[*nodes.Node][]*event.Match{},
+		raftLines: map[string][]*event.Match{},
 	}
 	for _, s := range all {
 		index.add(s)
@@ -246,26 +243,4 @@ func firstLineAfter(lines []*event.Match, a attempt) *event.Match {
 		return lines[i]
 	}
 	return nil
-}
-
-// identityCommand is part of the type of each Raft entry that creates an identity, such as the first administrator.
-const identityCommand = "Identity"
-
-// storedIdentities returns, in order, the lines in which n stored an identity.
-func (index *successIndex) storedIdentities(n *nodes.Node) []*event.Match {
-	lines, isCached := index.identities[n]
-	if isCached {
-		return lines
-	}
-
-	for _, st := range n.Streams {
-		for _, entry := range st.Applied {
-			if strings.Contains(index.raft.commandNames[entry.Kind], identityCommand) {
-				lines = append(lines, index.raft.entryLine(n, st, entry))
-			}
-		}
-	}
-	slices.SortStableFunc(lines, event.ByTime)
-	index.identities[n] = lines
-	return lines
 }

@@ -9,36 +9,10 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
-	"zlog/internal/data/event/capture"
-	"zlog/internal/data/event/effect"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
-	"zlog/internal/model/raftlog"
 )
-
-// appearsToHaveExited reports whether a member's process seems to have exited at about the given time: it refused
-// connections, or its connections closed before any follower timed out.
-func (raft *Raft) appearsToHaveExited(id string, at time.Time) bool {
-	lost := at
-	for _, m := range raft.set.SignificantBetween(at.Add(-raftlog.MaxDetectionTime), at.Add(raftlog.MaxDetectionTime)) {
-		switch {
-		case m.Effect == effect.LostLeader && m.Capture(capture.Leader) == id && m.At.Before(lost):
-			lost = m.At
-		case raftlog.IsConnectionRefused(m) &&
-			(m.Capture(capture.Peer) == id || raft.memberIDAt(m.Capture(capture.Address)) == id):
-			return true
-		}
-	}
-
-	for _, m := range raft.set.SignificantBetween(lost.Add(-raftlog.MaxDetectionTime), lost.Add(-time.Second)) {
-		disconnected := m.Effect == effect.PeerDisconnected && m.Capture(capture.Peer) == id
-		if disconnected && m.At.Before(lost.Add(-time.Second)) && lost.Sub(m.At) < raftlog.MaxDetectionTime {
-			return true
-		}
-	}
-	return false
-}
 
 // addLeadershipFacts adds the facts leader, leader-changed, leader-moved, leader-handed-over, failover and flapping.
 func (raft *Raft) addLeadershipFacts() {
@@ -69,9 +43,6 @@ func (raft *Raft) addLeadershipFacts() {
 		default:
 			if tenure.Node != before.Node {
 				raft.set.AddFact(fact.Failover, tenure.Node, tenure.From, captures, tenure.Start, before.end)
-			}
-			if raft.set.Node(before.Node) == nil && raft.appearsToHaveExited(before.Node, tenure.From) {
-				continue // only its own log could show whether the exit was planned
 			}
 			if raft.roster.hasKnownCause(before, tenure) {
 				continue

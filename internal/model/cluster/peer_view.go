@@ -126,16 +126,3 @@ func (raft *Raft) firstContactLoss(o, n *nodes.Node, after, until time.Time) *ev
 	}
 	return nil
 }
-
-// WasRefusingWhileRunning reports whether peers were already getting connection refused from n while it still logged.
-func (raft *Raft) WasRefusingWhileRunning(n *nodes.Node) bool {
-	last := n.LastLifetime()
-	earlier := n.Last.Add(-raftlog.MaxDetectionTime)
-	refusing := false
-	for _, m := range raft.set.MentionsOf(n) {
-		if m.At.Before(earlier) && raft.set.PeerOf(m) == n && raftlog.NamesPeer(m) {
-			refusing = raftlog.IsConnectionRefused(m) && m.LastAt.Sub(last.From()) > raftlog.MaxListenDelay
-		}
-	}
-	return refusing
-}

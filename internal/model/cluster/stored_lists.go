@@ -86,22 +86,6 @@ func (mb *member) foundedBefore(at time.Time) time.Time {
 	return time.Time{}
 }
 
-// newestReplayed returns the configuration of a cluster that did not change in the logs, if a member stored it again.
-func (r *roster) newestReplayed(replayed []Membership) (c configuration, found bool) {
-	var newest Membership
-	for _, l := range replayed {
-		if newest.Match == nil || l.index() > newest.index() {
-			newest = l
-		}
-	}
-
-	isLeftOut := func(mb *member) bool { return mb.tookPart && !r.has(newest, mb) }
-	if newest.Match == nil || slices.ContainsFunc(r.members, isLeftOut) {
-		return c, false
-	}
-	return r.configurationIn(newest), true
-}
-
 // configurationBefore returns the configuration that the first stored list replaced. Raft changes one member at a time,
 // so that is an older list that differs by one, or else the list itself less the change that other lines show.
 func (r *roster) configurationBefore(first Membership, replayed []Membership) configuration {

@@ -215,7 +215,7 @@ func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serv
 		// Before the backend server, a short first phase may be only one spell of an intermittent fault.
 		gaveWayAtBackend := outage.AtBackend && !outage.Closes.IsZero()
 		isPhase := !outage.Opens.IsZero() || gaveWayAtBackend
-		if outage.Last.Sub(outage.From) >= minIncidentDuration || isPhase || c.hasFact(service) {
+		if outage.Last.Sub(outage.From) >= minIncidentDuration || isPhase {
 			all = append(all, outage)
 		}
 	}
@@ -224,9 +224,6 @@ func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serv
 
 // areIndependent reports whether the logs show that the outages of two services have different causes.
 func (n *Network) areIndependent(a, b *serviceOutage) bool {
-	if a.isOtherPhase(b) || b.isOtherPhase(a) {
-		return true
-	}
 	if a.Services[0] == b.Services[0] {
 		return false
 	}
@@ -242,9 +239,6 @@ func (n *Network) areIndependent(a, b *serviceOutage) bool {
 		return false
 	}
 
-	if a.AtBackend != b.AtBackend && a.isElsewhereThan(b) {
-		return true
-	}
 	bothNameServers := len(a.servers) > 0 && len(b.servers) > 0
 	if a.AtBackend && b.AtBackend && bothNameServers {
 		// A server refuses connections itself, whereas a timeout may be due to the network that leads to both.
@@ -257,21 +251,6 @@ func (n *Network) areIndependent(a, b *serviceOutage) bool {
 		return false // one cause can let some dials through, so a success proves nothing
 	}
 	return n.workedDuring(a, b) || n.workedDuring(b, a)
-}
-
-// isElsewhereThan reports whether two outages, of which only one is at a backend server, are known to have different
-// places: they share no node, or a node that is down accounts for one of them.
-func (o *serviceOutage) isElsewhereThan(other *serviceOutage) bool {
-	if len(o.Nodes) == 0 || len(other.Nodes) == 0 {
-		return false
-	}
-	return o.Down != "" || other.Down != "" || !textutil.Intersect(o.Nodes, other.Nodes)
-}
-
-// isOtherPhase reports whether o follows other, and a boundary between two phases of either service divides them.
-func (o *serviceOutage) isOtherPhase(other *serviceOutage) bool {
-	hasBoundary := !o.Opens.IsZero() || !other.Closes.IsZero() && other.From.Before(o.From)
-	return hasBoundary && other.Last.Sub(o.From) < staggered
 }
 
 // workedDuring reports whether the service of o had a successful dial in the middle of the outage other, before or
@@ -291,20 +270,8 @@ func (s server) is(other server) bool { return s.address == other.address && s.i
 // isAt reports whether two servers are on one host. A loopback address is a different host for each hosting process.
 func (s server) isAt(other server) bool {
 	host := func(address string) string {
-		if port := strings.LastIndexByte(address, ':'); port >= 0 {
-			address = address[:port]
-		}
+		address, _, _ = strings.CutLast(address, ":")
 		return strings.Trim(address, "[]")
 	}
 	return host(s.address) == host(other.address) && (s.from == other.from || !inventory.IsLoopback(host(s.address)))
-}
-
-// hasFact reports whether a fact is about the failing dials of a service.
-func (c *Conclusions) hasFact(service string) bool {
-	for _, about := range c.incidents {
-		if slices.Contains(about.Services, service) {
-			return true
-		}
-	}
-	return false
 }

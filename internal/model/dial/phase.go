@@ -5,15 +5,12 @@ import (
 	"slices"
 	"time"
 
-	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/dialreason"
 	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/connection"
-	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
-	"zlog/internal/model/process"
 )
 
 const (
@@ -32,10 +29,6 @@ type span struct {
 	failed     int
 	succeeded  int  // between its failures
 	endsLogs   bool // no dial succeeds after it, and the logs end failing, so it may have only begun
-	// isAftermath is set if its error differs from that of the span before it only because a host was restarted.
-	isAftermath bool
-	// hasTerminator is set if the span before it lacked a terminator, and one was created in between.
-	hasTerminator bool
 	// opens is the earliest time of a line about its cause. It is zero if no other span precedes it closely.
 	opens time.Time
 	away  *absence // the node whose absence the span began with, or nil
@@ -79,7 +72,6 @@ func (n *Network) spansOf(service string) []*span {
 	var all []*span
 	var worked *Period // since the last span
 	periods := n.Periods(service)
-	hosts := n.hostLogs(service)
 	lastWorked := -1
 	final := n.lastPeriod(service)
 	endsFailing := final.endsFailing() && n.lastLine.Sub(final.Last) <= minPhase
@@ -101,11 +93,9 @@ func (n *Network) spansOf(service string) []*span {
 		isLast := i == len(periods)-1
 		followsLastSuccess := worked != nil && i > lastWorked
 		next.endsLogs = endsFailing && (isLast || followsLastSuccess)
-		if next.Step == "" && (next.Why == dialreason.NobodyHosts || coverTime(hosts, next.from)) {
+		if next.Step == "" && next.Why == dialreason.NobodyHosts {
 			next.Step = beforeBackend
 		}
-		next.isAftermath = len(all) > 0 && n.restartedWithoutController(hosts, all[len(all)-1], next)
-		next.hasTerminator = len(all) > 0 && n.gotTerminator(service, all[len(all)-1], next)
 
 		if len(all) == 0 || !all[len(all)-1].absorb(next, worked) {
 			all = append(all, next)
@@ -121,60 +111,20 @@ func (n *Network) spansOf(service string) []*span {
 		if rest := n.cutAtReturn(service, all[i], absences); rest != nil {
 			all = slices.Insert(all, i+1, rest)
 		}
-		for i+1 < len(all) && all[i].outlastsPause(all[i+1]) {
-			all = slices.Delete(all, i+1, i+2)
-		}
 	}
 
 	n.spans[service] = all
 	return all
 }
 
-// beforeBackend is the step of the dials that fail somewhere on the way to a host whose log does not show them.
+// beforeBackend is the step of the dials that find no host.
 const beforeBackend dialstep.Step = "before-backend"
-
-// coverTime reports whether the logs of the hosts of a service cover a time, and go on for long enough to show a
-// failure to reach its backend server.
-func coverTime(hosts []*processLog, at time.Time) bool {
-	return len(hosts) > 0 && generic.Every(hosts, func(l *processLog) bool {
-		return !l.node.IsUnplaced && l.node.First.Before(at) && l.node.Last.Sub(at) > connectTimeout
-	})
-}
-
-// gotTerminator reports whether a service got the terminator that it lacked in s, and next fails for another reason.
-func (n *Network) gotTerminator(service string, s, next *span) bool {
-	created := n.TerminatorAfter(service, s.last)
-	return created != nil && !created.At.After(next.from) && next.Why != "" && next.Why != dialreason.NobodyHosts
-}
-
-// restartedWithoutController reports whether a host lost its controller as s began, and was restarted before next
-// without reaching it. The old process kept its terminators, whereas the new one cannot create any.
-func (n *Network) restartedWithoutController(hosts []*processLog, s, next *span) bool {
-	if !s.isAtBackend() || next.isAtBackend() {
-		return false
-	}
-
-	return slices.ContainsFunc(hosts, func(host *processLog) bool {
-		logins := n.around.Connections[host.node.Name].OfKind(diagnosis.Authentication)
-		return slices.ContainsFunc(logins, func(lost *health.Span) bool {
-			beganWithSpan := lost.State == connection.Down && lost.Time.Sub(s.from).Abs() <= event.Nearby
-			endedWithProcess := lost.Recovery == nil && lost.Until.Sub(next.from).Abs() <= event.Nearby
-			if !beganWithSpan || !endedWithProcess {
-				return false
-			}
-
-			back := logins.NextUp(lost.Peer, lost.Until)
-			return back.IsZero() || back.Sub(next.from) > event.Nearby
-		})
-	})
-}
 
 // absorb extends s by the failures that follow it, if those may have the same cause. Otherwise it records the boundary
 // in both. worked is the period between them, or nil.
 func (s *span) absorb(next *span, worked *Period) bool {
 	pause := next.from.Sub(s.last)
-	differs := next.hasTerminator || s.differsAtBackend(next) && !next.isAftermath
-	isNewFault := differs && s.isFaultOfItsOwn() && next.isFaultOfItsOwn()
+	isNewFault := s.differsAtBackend(next) && s.isFaultOfItsOwn() && next.isFaultOfItsOwn()
 	// If a fault spares some clients, their dials succeed whenever the others make none.
 	sparesSome := s.Error == next.Error && 2*s.succeeded > s.failed
 	recovered := worked != nil && pause >= MinRecovery && !sparesSome
@@ -215,23 +165,6 @@ func (s *span) differsAtBackend(next *span) bool {
 		return false
 	}
 	return s.Step != next.Step || s.Why != next.Why
-}
-
-// outlastsPause extends s by the next span if a node was away during both, as in a crash loop between whose crashes
-// some dials succeed. Otherwise it leaves the lines up to the node's return to s.
-func (s *span) outlastsPause(next *span) bool {
-	if s.away == nil || s.away.until.IsZero() || !s.away.isOwn || next.opens.IsZero() {
-		return false
-	}
-	if s.away.until.Sub(next.from) < minPhase || next.isAtBackend() {
-		next.opens = event.Later(next.opens, event.Earlier(s.away.until, next.from.Add(-event.Simultaneous)))
-		return false
-	}
-
-	s.last = next.last
-	s.failed += next.failed
-	s.ended = next.ended
-	return true
 }
 
 // cutAtReturn finds the absence with which s began. If the failures outlast it, cutAtReturn ends s at the return, and
@@ -301,13 +234,12 @@ func (n *Network) providers(service string) []*nodes.Node {
 	return all
 }
 
-// absencesOf returns the times in which a node was down, in a crash loop, silent or without a control channel.
+// absencesOf returns the times in which a node was down, silent or without a control channel.
 func (n *Network) absencesOf(node *nodes.Node) (all []absence) {
 	for _, p := range node.Periods {
 		isOpen := len(all) > 0 && all[len(all)-1].until.IsZero()
 		endsWithLogs := p.State == diagnosis.MemberRunning && n.lastLine.Sub(p.From) < minPhase
-		isUp := p.IsProven() || endsWithLogs
-		switch isAway := !isUp || beginsInCrashLoop(p); {
+		switch isAway := !p.IsProven() && !endsWithLogs; {
 		case isAway && !isOpen:
 			all = append(all, absence{node: node.Name, from: p.From, isOwn: true})
 		case !isAway && isOpen:
@@ -321,15 +253,6 @@ func (n *Network) absencesOf(node *nodes.Node) (all []absence) {
 		}
 	}
 	return all
-}
-
-// beginsInCrashLoop reports whether the node was in a crash loop at the start of p.
-func beginsInCrashLoop(p process.Period) bool {
-	loop := p.Loop()
-	if loop == nil || p.From.Before(loop.From) {
-		return false
-	}
-	return loop.Until.IsZero() || p.From.Before(loop.Until)
 }
 
 // HasBoundary reports whether, within a period, the failures of one of some services follow those of another phase or

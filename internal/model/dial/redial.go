@@ -10,7 +10,6 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
-	"zlog/internal/data/event/dialreason"
 	"zlog/internal/model/nodes"
 )
 
@@ -134,16 +133,6 @@ func (n *Network) hasMovedTo(service string, first *observation) bool {
 	}
 	return count >= minDials && !dials[0].firstTime().Before(first.firstTime()) &&
 		dials[len(dials)-1].lastTime().Sub(first.firstTime()) > event.Related
-}
-
-// TerminatorAfter returns the line in which a service got the terminator that its dials had lacked until a time, or
-// nil. A host logs that it hosts a service before it has asked for one, so only a controller's line counts.
-func (n *Network) TerminatorAfter(service string, last time.Time) *event.Match {
-	l := n.outcomeLogOf(service)
-	if i := l.index(last.Add(1)); i == 0 || l.failures[i-1].reason != dialreason.NobodyHosts {
-		return nil
-	}
-	return n.NextTerminator(service, last)
 }
 
 // startOfFailures returns when the outage began that ends with a failed dial at a time. If no dial failed then, it

@@ -190,25 +190,6 @@ func (c *Course) EndAt(until diagnosis.Time) {
 	c.status, c.Until = diagnosis.Resolved, until
 }
 
-// Reopen makes c ongoing if one of its effects, which is ongoing, last showed so soon after the end of c that c may not
-// be over. It reports whether it did.
-func (c *Course) Reopen(effect time.Time) bool {
-	n := len(c.Occurrences)
-	if n == 0 || effect.Sub(c.Occurrences[n-1].End()) > LateFailure {
-		return false
-	}
-
-	c.Occurrences = slices.Clone(c.Occurrences)
-	last := &c.Occurrences[n-1]
-	last.Status = diagnosis.Ongoing
-	last.Until = diagnosis.Time{}
-	c.status = last.Status
-	c.From = last.From
-	c.Until = last.Until
-	c.stale, c.Silence = false, diagnosis.NoSilence
-	return true
-}
-
 // Doubt records that the input is too short to show that c is ongoing.
 func (c *Course) Doubt() {
 	if c.status != diagnosis.Ongoing {

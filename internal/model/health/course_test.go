@@ -114,7 +114,6 @@ func TestCourse_IsBrief(t *testing.T) {
 }
 
 func TestCourse_Revisions(t *testing.T) {
-	reopened := func(c *Course, effect float64) string { return show(c.Reopen(minute(effect)), c.status) }
 	doubted := func(c *Course) any { c.Doubt(); return showCourse(*c) }
 	isStale := func(status diagnosis.Status, end float64) bool {
 		c := Course{status: status}
@@ -122,8 +121,6 @@ func TestCourse_Revisions(t *testing.T) {
 		return c.stale
 	}
 	check(t, []row{
-		{"an ongoing effect just after its end", reopened(courseOf(resolvedAt(0, 5)), 8), "true ongoing"},
-		{"a later one", reopened(courseOf(resolvedAt(0, 5)), 9), "false over"},
 		{"short input leaves an open occurrence unknown", doubted(courseOf(resolvedAt(0, 5), ongoingSince(60))), "unknown 60 [over 0-5 unknown 60-] false"},
 		{"but not a recovery", doubted(courseOf(resolvedAt(0, 5))), "over 0 [over 0-5] false"},
 		{"stale after a day without news", isStale(diagnosis.UnknownStatus, 1440), true},

@@ -212,30 +212,8 @@ func (hist *History) isByEnd(n *nodes.Node, loss *health.Span, set *rules.Set) b
 	if slices.ContainsFunc(own, hangsUp) || slices.ContainsFunc(n.MatchesBetween(loss.Time, to), failsToDial) {
 		return true
 	}
-	if peer := hist.Node(loss.Peer); peer != nil {
-		return slices.ContainsFunc(peer.MatchesBetween(from, to), hangsUp)
-	}
-
-	return loss.Kind != diagnosis.ControlChannel && slices.ContainsFunc(hist.Nodes, func(other *nodes.Node) bool {
-		return lostRouterNear(other, loss.Peer, loss.Time)
-	})
-}
-
-// lostRouterNear reports whether a controller was without a router at about some time, by a clock that may be off.
-func lostRouterNear(controller *nodes.Node, router string, at time.Time) bool {
-	isLoss := func(s *health.Span) bool {
-		return s.Kind == diagnosis.ControlChannel && s.Peer == router && s.State != connection.Up
-	}
-
-	for _, s := range controller.Connections.After(at.Add(-event.Nearby)) {
-		if s.Time.Sub(at) > event.Nearby {
-			break
-		}
-		if isLoss(s) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(controller.Connections.At(at), isLoss)
+	peer := hist.Node(loss.Peer)
+	return peer != nil && slices.ContainsFunc(peer.MatchesBetween(from, to), hangsUp)
 }
 
 // roundLifetime returns a lifetime as it was probably configured.

@@ -65,7 +65,7 @@ func tieRouters(all []*Node, names inventory.Pairs, store *record.Store) (tied [
 			continue
 		}
 		router := candidates[n][0]
-		if logs[router] != 1 || n.hasLinkTo(router) || exits.contradict(n, router) {
+		if logs[router] != 1 || n.hasLinkTo(router) {
 			continue
 		}
 
@@ -111,17 +111,6 @@ func (n *Node) hasLinkTo(router string) bool {
 	return slices.ContainsFunc(n.ConnectionEvents, func(e connection.Event) bool {
 		return e.Kind == diagnosis.RouterLink && e.Peer == router
 	})
-}
-
-// contradict reports whether a log that ends with an exit cannot be that of a router, because a standalone controller
-// lost that router just then, whereas the log shows that its control channel had been down for long.
-func (r *routerExits) contradict(n *Node, router string) bool {
-	if r.lostAtEndOf(n) != router || !n.endsCutOff() {
-		return false
-	}
-
-	i := slices.IndexFunc(r.losses, func(l routerExit) bool { return l.router == router })
-	return !r.losses[i].writer.runsRaft() // in a cluster, that channel may lead to another member
 }
 
 // endsCutOff reports whether a control channel of a router had been down for long when its log ended.

@@ -35,19 +35,6 @@ func (l *Lifetime) noteCrash(m *event.Match, kind ExitKind) {
 	l.end = m
 }
 
-// isAlsoFailedStart reports whether the line of m also shows a failed start. later are the matches that follow m.
-func isAlsoFailedStart(m *event.Match, later []*event.Match) bool {
-	for _, other := range later {
-		if other.Position() != m.Position() {
-			return false
-		}
-		if other.Effect == effect.StartFailed {
-			return true
-		}
-	}
-	return false
-}
-
 // hasExitedBefore reports whether m is the fatal line or the panic of a later process, which exited before it logged
 // its startup.
 func (l *Lifetime) hasExitedBefore(m *event.Match) bool {

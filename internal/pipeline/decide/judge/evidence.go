@@ -81,11 +81,9 @@ func (j *judge) collectSupport(c *finding.Judged, evidence []*event.Match) {
 		}
 	}
 
-	recovered := j.servicesWorkedAgain(c)
 	for _, m := range evidence {
-		isLater := !recovered.IsZero() && m.At.Sub(recovered) > event.Nearby // a later line is about another service
 		during := diagnosis.Overlapping(c.Occurrences, m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby))
-		if isLater || len(during) == 0 {
+		if len(during) == 0 {
 			continue
 		}
 		if peer := j.Peer(m); peer == "" || slices.Contains(c.Nodes, m.Node) || slices.Contains(c.Nodes, peer) {
@@ -95,22 +93,6 @@ func (j *judge) collectSupport(c *finding.Judged, evidence []*event.Match) {
 
 	c.Recoveries = event.Logged(c.Recoveries...)
 	c.Supporting = j.withoutEarlierProcess(c, event.Logged(c.Supporting...))
-}
-
-// servicesWorkedAgain returns when the last of the services whose traced dials c reports had a proven recovery, or the
-// zero time if one has none.
-func (j *judge) servicesWorkedAgain(c *finding.Judged) (at time.Time) {
-	for _, fact := range c.Facts() {
-		dials := j.Dials.Incident(fact)
-		for i := 0; dials != nil && i < len(dials.Services); i++ {
-			next := j.Dials.RecoveryOf(dials.Services[i], fact.At, fact.LastAt).Dialed
-			if next.IsZero() {
-				return next
-			}
-			at = event.Later(at, next)
-		}
-	}
-	return at
 }
 
 // withoutEarlierProcess returns the supporting lines of c, except those from before a restart of their node that

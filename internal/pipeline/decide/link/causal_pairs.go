@@ -132,8 +132,7 @@ var groupingTable = table.New([]table.Row[causalPair, strength]{
 	// A site's resolver fails at 09:00: its tunneler loses the controller, and cannot resolve its backend either.
 	{Name: "only-host-reaches-backend", Says: "Only the network of its host stands between a service and its backend.",
 		Try: func(p causalPair) (strength, bool) {
-			applies := p.effect.Layer == diagnosis.BackendLayer &&
-				(isIndependent(p.cause.Layer, p.effect.Layer) || p.outlivedOwnFault())
+			applies := p.effect.Layer == diagnosis.BackendLayer && isIndependent(p.cause.Layer, p.effect.Layer)
 			isAtHost := applies && p.hasOneNetworkError() && p.causes.core.Intersects(p.effect.Observers)
 			return byEntity.onlyIf(isAtHost), applies
 		}},
@@ -224,15 +223,6 @@ func isFreshShutdown(f *finding.Failure) bool {
 	return generic.Every(f.Targets.Names(), func(node string) bool {
 		p := f.Of.Scope.History.PeriodsOf(node).Last()
 		return p.State == diagnosis.MemberStopped && p.From.Sub(f.Start).Abs() <= event.Nearby
-	})
-}
-
-// outlivedOwnFault reports whether the cause is a fault of a process, such as a crash, and the effect began only after
-// a new process had taken its place.
-func (p causalPair) outlivedOwnFault() bool {
-	return p.cause.Own && slices.ContainsFunc(p.cause.Observers.Names(), func(node string) bool {
-		start := p.cause.Of.Scope.History.NextStart(node, p.cause.Last.Add(-event.Nearby))
-		return !start.IsZero() && p.effect.Start.Sub(event.Later(start, p.cause.Last)) > event.Nearby
 	})
 }
 

@@ -105,7 +105,7 @@ func (r clueRanker) pointsOf(c finding.Clue) int {
 	case c.Kind == finding.DifferentStart:
 	case isKnown && c.Kind != finding.FirstTime: // most likely one more symptom
 		return 0
-	case !r.namesIncident(c.Line) && (isKnown && r.isOftenHarmless(c.Line) || r.namesOtherNode(c.Line)):
+	case !r.namesIncident(c.Line) && isKnown && r.isOftenHarmless(c.Line):
 		return 0
 	case isKnown: // it has been judged, and was not found to be the cause
 		points--
@@ -124,11 +124,6 @@ func (r clueRanker) isOftenHarmless(line *event.Match) bool {
 // namesIncident reports whether the message of a line has one of r.names, other than that of its own node.
 func (r clueRanker) namesIncident(line *event.Match) bool {
 	return slices.ContainsFunc(r.namesIn(line), func(word string) bool { return r.names[word] })
-}
-
-// namesOtherNode reports whether the message of a line names a node other than its own.
-func (r clueRanker) namesOtherNode(line *event.Match) bool {
-	return slices.ContainsFunc(r.namesIn(line), func(word string) bool { return r.History.Node(word) != nil })
 }
 
 // namesIn returns the words in the message of a line that can be the name of something other than its own node.

@@ -5,13 +5,11 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/model/process"
 	"zlog/internal/pipeline/decide/finding"
 )
 
 // settleOutlasted gives each incident one status, even if a rule declares a consequence that outlasts its cause. A
-// cause that is over no longer explains what goes on, and hands it on to its own cause, if it has one. But a process
-// that has failed again and again is not known to have recovered while the consequence goes on.
+// cause that is over no longer explains what goes on, and hands it on to its own cause, if it has one.
 func settleOutlasted(all []*finding.Linked) {
 	for range all { // one pass for each finding is enough for the longest chain
 		changed := false
@@ -23,11 +21,6 @@ func settleOutlasted(all []*finding.Linked) {
 			}
 
 			changed = true
-			mayRelapse := cause.Origin == nil && keepsFailing(cause) && !c.LeavesDamage() // damage outlasts any cause
-			if mayRelapse && cause.Reopen(c.Last.Time) {
-				continue
-			}
-
 			cause.Explains = slices.DeleteFunc(cause.Explains, func(id string) bool { return id == c.ID })
 			c.Origin = cause.Origin
 			if c.Origin == c {
@@ -41,11 +34,6 @@ func settleOutlasted(all []*finding.Linked) {
 			return
 		}
 	}
-}
-
-// keepsFailing reports whether c is a failure of a node's own process that has happened several times, such as a stall.
-func keepsFailing(c *finding.Linked) bool {
-	return c.Incident != nil && c.Incident.Lead().Own && len(c.Facts()) >= process.MinLoopCrashes
 }
 
 // endWithSharedLines ends a user's finding that stands alone, if another finding with its last line has been resolved
