@@ -32,13 +32,11 @@ var logFileName = regexp.MustCompile(`(?i)^stdin$|^\S+\.(log|txt|out|json|jsonl|
 // parsePosition parses FILE:LINE. An address such as ctrl1.example:6262 has the same form, so the file must exist or be
 // named like a log, unless the user has said where the logs are.
 func parsePosition(arg string, hasPaths bool) (position, bool) {
-	colon := strings.LastIndexByte(arg, ':')
-	line, err := strconv.ParseUint(arg[colon+1:], 10, 31)
-	if colon < 1 || err != nil {
+	file, number, _ := strings.CutLast(arg, ":")
+	line, err := strconv.ParseUint(number, 10, 31)
+	if file == "" || err != nil {
 		return position{}, false
 	}
-
-	file := arg[:colon]
 	return position{file, int(line)}, hasPaths || logFileName.MatchString(file) || containingFile(file) != ""
 }
 

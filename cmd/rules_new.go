@@ -33,12 +33,12 @@ fields and uses the line as its sample. Replace each TODO in the draft, then run
 			}
 
 			location := args[0]
-			colon := strings.LastIndex(location, ":")
-			line, err := strconv.Atoi(location[colon+1:])
-			if colon < 0 || err != nil || line < 1 {
+			file, number, _ := strings.CutLast(location, ":")
+			line, err := strconv.Atoi(number)
+			if err != nil || line < 1 {
 				return fmt.Errorf("invalid location %q; use FILE:LINE, such as ctrl1.log:57", location)
 			}
-			return e.printDraft(cc.Context(), location[:colon], line)
+			return e.printDraft(cc.Context(), file, line)
 		},
 	}
 }

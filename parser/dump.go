@@ -197,8 +197,8 @@ func stackFunctions(text string) string {
 			return strings.Join(names, "\n")
 		case line[0] == '\t' || line[0] == ' ' || strings.HasPrefix(line, "created by "):
 		default:
-			if i := strings.LastIndexByte(line, '('); i > 0 {
-				names = append(names, line[:i])
+			if name, _, ok := strings.CutLast(line, "("); ok && name != "" {
+				names = append(names, name)
 			}
 		}
 	}

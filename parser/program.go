@@ -155,9 +155,7 @@ func (a *recordAssembler) programNumber(ev *event.Event) int {
 
 // lookUpProgram is programNumberOf with a cache, for a location that may have a line number.
 func (a *recordAssembler) lookUpProgram(place string) int {
-	if i := strings.LastIndexByte(place, ':'); i > 0 {
-		place = place[:i]
-	}
+	place, _, _ = strings.CutLast(place, ":")
 	if n, ok := a.programCache[place]; ok {
 		return n
 	}

@@ -42,14 +42,13 @@ func (f *fileClues) lookUp(name string, value fill.ValueFunc, line string) strin
 		return f.deniedIn(line)
 	}
 
-	dot := strings.LastIndexByte(name, '.')
-	property := name[dot+1:]
+	owner, property, ok := strings.CutLast(name, ".")
 	isKind := slices.ContainsFunc(f.Kinds, func(k pathKind) bool { return k.Kind == property })
-	if dot <= 0 || !isKind && property != parentProperty {
+	if !ok || owner == "" || !isKind && property != parentProperty {
 		return value(name)
 	}
 
-	file := f.lookUp(name[:dot], value, line)
+	file := f.lookUp(owner, value, line)
 	switch {
 	case !path.IsAbs(file):
 		return value(name)

@@ -130,15 +130,14 @@ func (m *Model) applyInitialView() tea.Cmd {
 
 // parseLocation parses FILE:LINE, where FILE may be the trailing path elements of a source name.
 func (m *Model) parseLocation(s string) (source string, line int, ok bool) {
-	i := strings.LastIndexByte(s, ':')
-	if i < 0 {
+	file, number, ok := strings.CutLast(s, ":")
+	if !ok {
 		return "", 0, false
 	}
-	file, line := s[:i], atoiOrZero(s[i+1:])
 	for _, src := range m.result.Sources {
 		isStdin := file == "stdin" && src.Name == "-"
 		if isStdin || strings.HasSuffix("/"+src.Name, "/"+file) {
-			return src.Name, line, true
+			return src.Name, atoiOrZero(number), true
 		}
 	}
 	return "", line, false

@@ -39,14 +39,14 @@ func (value ValueFunc) First(names string) string {
 			return v
 		}
 
-		if dot := strings.LastIndexByte(name, '.'); dot > 0 && value(name[:dot]) != "" {
-			switch name[dot+1:] {
+		if owner, form, ok := strings.CutLast(name, "."); ok && owner != "" && value(owner) != "" {
+			switch form {
 			case "function", "words":
-				return QualifiedTopFunction(value(name[:dot]))
+				return QualifiedTopFunction(value(owner))
 			case "called":
-				return BareTopFunction(value(name[:dot]))
+				return BareTopFunction(value(owner))
 			case "duration":
-				return readableDuration(value(name[:dot]))
+				return readableDuration(value(owner))
 			}
 		}
 

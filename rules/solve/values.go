@@ -93,16 +93,12 @@ func (l *Logs) resolvePeer(ref string, a *Solution) string {
 // peerProperty resolves a placeholder such as {gone.peer.address}: the ID, address or name of the node that a capture
 // identifies by ID or address.
 func (l *Logs) peerProperty(name string, a *Solution) string {
-	dot := strings.LastIndexByte(name, '.')
-	if dot < 0 {
-		return ""
-	}
-	if _, isNode := a.nodes.get(name[:dot]); isNode {
+	owner, part, ok := strings.CutLast(name, ".")
+	if _, isNode := a.nodes.get(owner); isNode || !ok {
 		return ""
 	}
 
-	peer := l.resolvePeer(name[:dot], a)
-	part := name[dot+1:]
+	peer := l.resolvePeer(owner, a)
 	if peer == "" {
 		return ""
 	}

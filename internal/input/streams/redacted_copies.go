@@ -17,8 +17,8 @@ func (c *candidate) comparesByTime(kept *candidate) bool {
 
 // copyRoot returns the bundle or the directory that holds the named copy.
 func copyRoot(source string) string {
-	if at := strings.LastIndex(source, "ticket/logs/"); at >= 0 {
-		return source[:at]
+	if dir, _, ok := strings.CutLast(source, "ticket/logs/"); ok {
+		return dir
 	}
 	return filepath.Dir(source)
 }

@@ -39,8 +39,8 @@ func (r *Redactor) AliasOfHost(address string) string {
 	if scheme, rest, ok := strings.Cut(address, ":"); ok && isScheme(scheme) {
 		address = strings.TrimPrefix(rest, "//")
 	}
-	if i := strings.LastIndexByte(address, ':'); i >= 0 && isPortNumber(address[i+1:]) {
-		address = strings.Trim(address[:i], "[]")
+	if host, port, ok := strings.CutLast(address, ":"); ok && isPortNumber(port) {
+		address = strings.Trim(host, "[]")
 	}
 	if v := r.aliases.find(address); v != nil && v.written && v.class != Secret {
 		return v.alias

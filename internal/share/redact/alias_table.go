@@ -259,8 +259,8 @@ func aliasNumber(token string) int {
 // LoadMap loads the redaction map of an earlier run, so that its values keep their aliases.
 func (r *Redactor) LoadMap(entries []Entry) error {
 	for i, entry := range entries {
-		dash := strings.LastIndexByte(entry.Token, '-')
-		if dash < 0 || !isDigits(entry.Token[dash+1:]) || entry.Value == "" ||
+		_, number, hasNumber := strings.CutLast(entry.Token, "-")
+		if !hasNumber || !isDigits(number) || entry.Value == "" ||
 			!classNamePattern.get().MatchString(string(entry.Class)) {
 			return fmt.Errorf("entry %d (%q) is not a valid alias", i+1, entry.Token)
 		}

@@ -182,11 +182,8 @@ func (log *nodeLog) sorted(node string) ([]Line, error) {
 // recordTimestamp returns the time field of a JSON record.
 func recordTimestamp(text string) (time.Time, bool) {
 	const key = `"time":"`
-	i := strings.LastIndex(text, key)
-	if i < 0 {
-		return time.Time{}, false
-	}
-	value, _, _ := strings.Cut(text[i+len(key):], `"`)
+	_, rest, _ := strings.CutLast(text, key)
+	value, _, _ := strings.Cut(rest, `"`)
 	t, err := time.Parse(time.RFC3339Nano, value)
 	return t, err == nil
 }

@@ -23,8 +23,8 @@ func loggedValues(s *finding.Scope, sig *rules.Signature, line *event.Match) fil
 		server := line.Capture(capture.Server)
 		actual["port"] = port
 		actual[".port"] = port
-		if i := strings.LastIndexByte(server, ':'); i >= 0 {
-			actual["server"] = server[:i+1] + port
+		if host, _, ok := strings.CutLast(server, ":"); ok {
+			actual["server"] = host + ":" + port
 		}
 	}
 

@@ -111,11 +111,10 @@ func (c namedController) stoppedOthers() []string {
 
 // splitProperty divides a placeholder such as joiner.datadir into the value of joiner and "datadir".
 func splitProperty(name string, value fill.ValueFunc) (controller, property string) {
-	dot := strings.LastIndexByte(name, '.')
-	if dot <= 0 {
-		return "", ""
+	if owner, part, ok := strings.CutLast(name, "."); ok && owner != "" {
+		return value(owner), part
 	}
-	return value(name[:dot]), name[dot+1:]
+	return "", ""
 }
 
 // eachOf names the hosts of a step that must be done on all of them.
