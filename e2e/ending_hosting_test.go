@@ -1,6 +1,9 @@
 package e2e
 
 import (
+	"fmt"
+	"regexp"
+	"strings"
 	"testing"
 
 	"zlog/e2e/zlogtest"
@@ -80,5 +83,26 @@ func TestHosting_RestartDoesNotEndTheLossOfAServiceInUse(t *testing.T) {
 	for logs, want := range map[string]string{lost: "^●", lost + ", 08:00..08:30 dial-arrives wiki": "^✘"} {
 		_, out, _ := zlogtest.Run(t, "", writeEntries(t, logs))
 		zlogtest.CheckText(t, out, want, "")
+	}
+}
+
+func TestEndings_DeletedServiceIsNoLongerAwaited(t *testing.T) {
+	t.Parallel()
+	const event = `{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"DAYT%s:00.000Z","eventId":"e1",` +
+		`"eventType":"deleted","entityType":"services","initialState":{"id":"s1","name":"%s"}}` + "\n"
+	var host glanceLog
+	host.serve("crm", "10.1.1.6:80", 0, 179)
+	host.serve("wiki", "10.1.1.5:80", 0, 19)
+	for minute := 20; minute < 50; minute++ {
+		host.add(minute, "ERROR", "hosted_service[wiki] client[anna]: connect to 10.1.1.5:80 failed: connection refused")
+	}
+
+	day := regexp.MustCompile(`\d{4}-\d\d-\d\d`).FindString(host[0])
+	for _, c := range []struct{ service, at, want string }{
+		{"wiki", "09:55", "^●.*wiki was deleted"}, {"blog", "09:55", "^✘"}, {"wiki", "09:30", "^✘"},
+	} {
+		events := glanceLog{strings.Replace(fmt.Sprintf(event, c.at, c.service), "DAY", day, 1)}
+		dir := events.write(t, host.write(t, t.TempDir(), "host.log"), "events.log")
+		zlogtest.CheckText(t, runUnwrapped(t, dir), c.want, "")
 	}
 }

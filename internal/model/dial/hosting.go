@@ -21,7 +21,7 @@ type hosting struct {
 	hostedAt  []time.Time
 	hostedBy  []*event.Match
 	emptied   *event.Match // the removal of its last known terminator, unless another has followed
-	isGone    bool         // the service was deleted
+	deleted   *event.Match // the event that deleted the service
 	isListed  bool         // a list of terminators has one for it
 	reachedAt time.Time    // the last dial that had a terminator
 
@@ -72,11 +72,13 @@ func (n *Network) followTerminators() {
 		case m.Capture(capture.Hosts) != "":
 			h := n.ensureHosting(service)
 			h.hostedAt, h.hostedBy = append(h.hostedAt, n.timeOf(m)), append(h.hostedBy, m)
-			h.emptied, h.isGone = nil, false
+			h.emptied, h.deleted = nil, nil
 			id := m.Capture(capture.Terminator) // if it is "", no line can remove it
 			h.live[id], serviceOf[id] = true, service
+		case service != "" && m.Capture(capture.Did) == "deleted":
+			n.ensureHosting(service).deleted = n.cite(m)
 		case service != "":
-			n.ensureHosting(service).isGone = m.Capture(capture.Did) == "deleted"
+			n.ensureHosting(service).deleted = nil
 		default:
 			for _, id := range TerminatorsIn(m) {
 				n.removeTerminator(serviceOf[id], id, m)
@@ -188,7 +190,7 @@ func (n *Network) unhostedRun(failures []*observation) []*observation {
 // be hosted, dialed or deleted since.
 func (n *Network) staysUnhosted(service string, since time.Time) bool {
 	h := n.hostingOf(service)
-	if h.isGone || h.isListed || !n.showsHostingAt(since) || h.reachedAt.Sub(since) > event.Simultaneous {
+	if h.deleted != nil || h.isListed || !n.showsHostingAt(since) || h.reachedAt.Sub(since) > event.Simultaneous {
 		return false
 	}
 
@@ -203,8 +205,8 @@ func (n *Network) showsHostingAt(at time.Time) bool {
 	return event.HasDate(at) && !at.Before(n.around.HostingFrom) && !at.After(n.around.HostingUntil)
 }
 
-// IsDeleted reports whether an event shows that a service was deleted.
-func (n *Network) IsDeleted(service string) bool { return n.hostingOf(service).isGone }
+// Deletion returns the event that shows a service to be deleted, or nil.
+func (n *Network) Deletion(service string) *event.Match { return n.hostingOf(service).deleted }
 
 // judgeHosting withdraws the all-clear for a service that has lost its last known host since its last dial.
 func (n *Network) judgeHosting(s *ServiceState) {

@@ -17,7 +17,9 @@ import (
 // KnownServices returns every service that the input mentions, in order, except for deleted ones without a dial.
 func (n *Network) KnownServices() []string {
 	all := generic.Map(append(n.knownServices(), textutil.SortedKeys(n.hostings)...), n.names.Services.Name)
-	all = slices.DeleteFunc(all, func(s string) bool { return s == "" || n.IsDeleted(s) && n.byService[s] == nil })
+	all = slices.DeleteFunc(all, func(s string) bool {
+		return s == "" || n.Deletion(s) != nil && n.byService[s] == nil
+	})
 	return slices.Compact(slices.Sorted(slices.Values(all)))
 }
 
@@ -152,7 +154,7 @@ func (n *Network) lossOf(service string) *event.Match {
 // Losses returns the services that have lost their last known host, and then any loss that names no service.
 func (n *Network) Losses() (all []diagnosis.HostLoss) {
 	for _, service := range n.KnownServices() {
-		if line := n.lossOf(service); line != nil && !n.IsDeleted(service) {
+		if line := n.lossOf(service); line != nil && n.Deletion(service) == nil {
 			all = append(all, diagnosis.HostLoss{Service: service, At: diagnosis.Time{Time: line.At}})
 		}
 	}

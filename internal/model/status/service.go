@@ -81,7 +81,7 @@ var doubts = map[dial.Doubt]string{
 }
 
 // signAfter returns what became of some failed dials: a later one worked, the terminator that they lacked was created,
-// or a dial proves nothing so far. Otherwise it returns the zero Sign.
+// the service was deleted, or a dial proves nothing so far. Otherwise it returns the zero Sign.
 func (s Service) signAfter(dials *dial.Network, failed dial.Failed) subject.Sign {
 	proof := dials.ProofOf(s.Name, failed)
 	if proof.Holds() {
@@ -89,6 +89,9 @@ func (s Service) signAfter(dials *dial.Network, failed dial.Failed) subject.Sign
 	}
 	if line := s.repairAfter(dials, failed); line != nil {
 		return subject.Works(line, "Service "+s.Name+" got a terminator")
+	}
+	if line := dials.Deletion(s.Name); line != nil && line.At.After(failed.Last) {
+		return subject.Retires(line, "Service "+s.Name+" was deleted")
 	}
 
 	if proof.Line != nil {

@@ -168,7 +168,7 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 			served, _ := j.Dials.HostSuccesses(node, service, lines[0].At)
 			subject.IsMissedAfter = func(start time.Time) bool {
 				isWanted := len(served) > 0 || j.stayedUnusable(service, start)
-				return isWanted && !j.Dials.IsDeleted(service)
+				return isWanted && j.Dials.Deletion(service) == nil
 			}
 		}
 		r.Subjects = append(r.Subjects, subject)
