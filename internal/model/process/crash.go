@@ -93,3 +93,12 @@ func outlivesCrashes(m *event.Match, later []*event.Match) (outlives bool) {
 	}
 	return outlives
 }
+
+// LastLineOf returns the number of the latest known line of a repeated crash, and whether that is its last.
+func LastLineOf(m *event.Match) (number int, isLast bool) {
+	if len(m.Repeats) == 0 {
+		return m.Line, m.Count <= 1
+	}
+	last := m.Repeats[len(m.Repeats)-1]
+	return int(last.Line), last.Count == 1
+}

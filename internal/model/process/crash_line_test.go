@@ -1,9 +1,10 @@
-package history
+package process_test
 
 import (
 	"testing"
 
 	"zlog/internal/data/event"
+	"zlog/internal/model/process"
 )
 
 func TestLastLineOf(t *testing.T) {
@@ -18,7 +19,7 @@ func TestLastLineOf(t *testing.T) {
 		{"a repeat", event.Match{Line: 5, Count: 2, Repeats: []event.Repeat{{Line: 9, Count: 1}}}, 9, true},
 		{"counted repeats", event.Match{Line: 5, Count: 4, Repeats: []event.Repeat{{Line: 9, Count: 3}}}, 9, false},
 	} {
-		if line, isLast := lastLineOf(&c.match); line != c.line || isLast != c.isLast {
+		if line, isLast := process.LastLineOf(&c.match); line != c.line || isLast != c.isLast {
 			t.Errorf("%s: got %d and %t", c.name, line, isLast)
 		}
 	}

@@ -1,4 +1,4 @@
-package clock_test
+package history_test
 
 import (
 	"fmt"
