@@ -64,6 +64,15 @@ func TestPhases_EachFaultHasItsOwnCauseAndTime(t *testing.T) {
 		}, []string{
 			"09:00..09:15/30s dial-fails wiki posture_check_failed", "09:35..09:50/30s dial-fails wiki posture_check_failed",
 		}), []string{"ongoing 09:"}},
+		"the outage of another service does not join two phases": {hostedWiki(t, []string{
+			"07:00:01 hosts crm", "08:50..09:29:40/20s dial-arrives crm", "09:00..09:29:40/20s backend-fails wiki connection_refused",
+			"09:30 tunneler-stops",
+		}, []string{"09:30:20..10:00/20s no-terminator wiki", "09:30:25..10:00/20s no-terminator crm"}), []string{"ongoing 09:30", "unknown 09:00"}},
+		"a host that is restarted without DNS has one fault": {hostedWiki(t, []string{
+			"09:00..09:24:40/20s backend-fails wiki unknown_node_or_service", "09:00..09:24:45/15s api-fails -3008(unknown_node_or_service)",
+			"09:00..09:24:45/15s controller-unavailable host", "09:25 tunneler-stops", "09:25:05 tunneler-launches",
+			"09:25:12..10:00/15s api-fails -3008(unknown_node_or_service)", "09:25:12..10:00/15s controller-unavailable host",
+		}, []string{"09:25:20..10:00/20s no-terminator wiki"}), []string{"ongoing 09:00 DNS resolution fails"}},
 		"an unreachable server did not time out": {hostedWiki(t, []string{
 			"09:00..09:20/20s backend-fails wiki host_is_unreachable",
 		}, []string{"09:20 tunneler-runs"}), []string{"ongoing 09:00 The tunneler cannot connect to the backend server of wiki: no route"}},

@@ -28,7 +28,7 @@ func (raft *Raft) addDataLossFacts(n *nodes.Node) {
 			}
 
 			if state != nil && !raft.roster.wasRemovedBefore(m, state.At) && !previousExitInGap(n, m.At) &&
-				!raft.gaveUpOwnCluster(n, m) {
+				!raft.gaveUpOwnCluster(n, m) && !raft.isRebuiltOnPurpose(n, m) {
 				removal := "none"
 				if !raft.leaderLogCovers(n, state.At, m.At) && !wasAloneBefore(n, m) {
 					removal = "unseen"

@@ -224,6 +224,9 @@ func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serv
 
 // areIndependent reports whether the logs show that the outages of two services have different causes.
 func (n *Network) areIndependent(a, b *serviceOutage) bool {
+	if a.isOtherPhase(b) || b.isOtherPhase(a) {
+		return true
+	}
 	if a.Services[0] == b.Services[0] {
 		return false
 	}
@@ -262,6 +265,12 @@ func (n *Network) workedDuring(o, other *serviceOutage) bool {
 		outsideOwn := at.Before(o.From) || at.After(o.Last)
 		return duringOther && outsideOwn
 	})
+}
+
+// isOtherPhase reports whether o follows other, and a boundary between two phases of either service divides them.
+func (o *serviceOutage) isOtherPhase(other *serviceOutage) bool {
+	hasBoundary := !o.Opens.IsZero() || !other.Closes.IsZero() && other.From.Before(o.From)
+	return hasBoundary && other.Last.Sub(o.From) < staggered
 }
 
 // is reports whether two servers have the same address on the same host.

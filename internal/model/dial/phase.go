@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/event/dialreason"
 	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/connection"
+	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
 )
 
@@ -29,6 +30,8 @@ type span struct {
 	failed     int
 	succeeded  int  // between its failures
 	endsLogs   bool // no dial succeeds after it, and the logs end failing, so it may have only begun
+	// isAftermath is set if its error differs from that of the span before it only because a host was restarted.
+	isAftermath bool
 	// opens is the earliest time of a line about its cause. It is zero if no other span precedes it closely.
 	opens time.Time
 	away  *absence // the node whose absence the span began with, or nil
@@ -72,6 +75,7 @@ func (n *Network) spansOf(service string) []*span {
 	var all []*span
 	var worked *Period // since the last span
 	periods := n.Periods(service)
+	hosts := n.hostLogs(service)
 	lastWorked := -1
 	final := n.lastPeriod(service)
 	endsFailing := final.endsFailing() && n.lastLine.Sub(final.Last) <= minPhase
@@ -96,6 +100,7 @@ func (n *Network) spansOf(service string) []*span {
 		if next.Step == "" && next.Why == dialreason.NobodyHosts {
 			next.Step = beforeBackend
 		}
+		next.isAftermath = len(all) > 0 && n.restartedWithoutController(hosts, all[len(all)-1], next)
 
 		if len(all) == 0 || !all[len(all)-1].absorb(next, worked) {
 			all = append(all, next)
@@ -120,11 +125,33 @@ func (n *Network) spansOf(service string) []*span {
 // beforeBackend is the step of the dials that find no host.
 const beforeBackend dialstep.Step = "before-backend"
 
+// restartedWithoutController reports whether a host lost its controller as s began, and was restarted before next
+// without reaching it. The old process kept its terminators, whereas the new one cannot create any.
+func (n *Network) restartedWithoutController(hosts []*processLog, s, next *span) bool {
+	if !s.isAtBackend() || next.isAtBackend() {
+		return false
+	}
+
+	return slices.ContainsFunc(hosts, func(host *processLog) bool {
+		logins := n.around.Connections[host.node.Name].OfKind(diagnosis.Authentication)
+		return slices.ContainsFunc(logins, func(lost *health.Span) bool {
+			beganWithSpan := lost.State == connection.Down && lost.Time.Sub(s.from).Abs() <= event.Nearby
+			endedWithProcess := lost.Recovery == nil && lost.Until.Sub(next.from).Abs() <= event.Nearby
+			if !beganWithSpan || !endedWithProcess {
+				return false
+			}
+
+			back := logins.NextUp(lost.Peer, lost.Until)
+			return back.IsZero() || back.Sub(next.from) > event.Nearby
+		})
+	})
+}
+
 // absorb extends s by the failures that follow it, if those may have the same cause. Otherwise it records the boundary
 // in both. worked is the period between them, or nil.
 func (s *span) absorb(next *span, worked *Period) bool {
 	pause := next.from.Sub(s.last)
-	isNewFault := s.differsAtBackend(next) && s.isFaultOfItsOwn() && next.isFaultOfItsOwn()
+	isNewFault := s.differsAtBackend(next) && !next.isAftermath && s.isFaultOfItsOwn() && next.isFaultOfItsOwn()
 	// If a fault spares some clients, their dials succeed whenever the others make none.
 	sparesSome := s.Error == next.Error && 2*s.succeeded > s.failed
 	recovered := worked != nil && pause >= MinRecovery && !sparesSome

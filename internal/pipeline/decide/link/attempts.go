@@ -8,6 +8,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/model/cluster"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/internal/pipeline/decide/judge"
 )
@@ -31,7 +32,7 @@ func blocksAttempt(cause, effect *finding.Linked) bool {
 	if !isOngoing || !hasVagueError(effect) {
 		return false
 	}
-	return keepsSubjectDown(cause, attempt)
+	return keepsSubjectDown(cause, attempt) || missesSubject(cause, attempt)
 }
 
 // rejectsUndatedWrite holds if write is the undated error of a command, such as an enrollment, and a controller has
@@ -172,4 +173,19 @@ func keepsSubjectDown(c *finding.Linked, attempt *event.Match) bool {
 		return false
 	}
 	return c.Severity.Rank() >= diagnosis.Error.Rank() && c.Last.After(subject.LastPeriod().Since.Add(-event.Nearby))
+}
+
+// missesSubject reports whether c is the absence of the member that an attempt is about. The error of a transfer names
+// no member, so any missing one may be meant.
+func missesSubject(c *finding.Linked, attempt *event.Match) bool {
+	disruption := c.Disruption()
+	if disruption == nil || disruption.From.After(attempt.LastAt) {
+		return false
+	}
+
+	subject := attempt.Capture(capture.Subject)
+	if subject == "" {
+		return attempt.Capture(capture.Action) == "transfer"
+	}
+	return slices.Contains(cluster.Names(disruption.Members), subject)
 }

@@ -12,9 +12,11 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialreason"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/connection"
+	"zlog/internal/model/dial"
 	"zlog/internal/model/health"
 	"zlog/internal/model/history"
 	"zlog/internal/model/process"
@@ -235,7 +237,20 @@ func lacksOneRecord(h *hypothesis) answer {
 	if h.class != rules.DNS || len(h.Others.Names()) != 1 || slices.ContainsFunc(h.g.Members, missesBackend) {
 		return no
 	}
+	if slices.ContainsFunc(h.n.Dials.Services(), h.beganWithUnknownBackend) {
+		return no
+	}
 	return hasReason(h)
+}
+
+// beganWithUnknownBackend reports whether the place, as a host of a service, failed to resolve its backend server when
+// the incident began. A restart soon stops those failures, since the new process gets no dials.
+func (h *hypothesis) beganWithUnknownBackend(service string) bool {
+	isFailedLookup := func(p dial.Period) bool {
+		return p.Why == dialreason.NameUnknown && p.From.Sub(h.g.start).Abs() <= together
+	}
+	return slices.ContainsFunc(h.n.Dials.Periods(service), isFailedLookup) &&
+		textutil.Intersect(h.n.Dials.Providers(service), h.Place.Names())
 }
 
 // dialsPeers asks whether the place opens the failing connections. By default, routers dial their controllers, so a
