@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"zlog/e2e/zlogtest"
 )
@@ -251,5 +252,23 @@ func TestUnits_LaterPodEndsTheEventsOfTheOneBefore(t *testing.T) {
 	log := regexp.MustCompile(`(?m)^\S+ gw \S+ `).ReplaceAllString(unitJournal("", "", "00:00 boots, 25:00 works"), "")
 	for events, want := range map[string]string{killed: "^✘.*liveness", killed + replaced: "^●.*liveness"} {
 		zlogtest.CheckText(t, answerToFiles(t, map[string]string{"events.txt": events, "router.log": log}), want, "")
+	}
+}
+
+func TestUnits_LongLoopKeepsItsCount(t *testing.T) {
+	t.Parallel()
+	const turns = 1400
+	turn := unitJournal("ziti-router", "OpenZiti Router", "00:00 starts boots, 00:15 killed, 00:19 again")
+	stamp := regexp.MustCompile(`2026-11-22T09:00:\d\d`)
+	var journal strings.Builder
+	for i := range turns {
+		journal.WriteString(stamp.ReplaceAllStringFunc(turn, func(at string) string {
+			logged, _ := time.Parse("2006-01-02T15:04:05", at)
+			return logged.Add(time.Duration(i) * 20 * time.Second).Format("2006-01-02T15:04:05")
+		}))
+	}
+
+	if n := zlogtest.Diagnose(t, journal.String()).Nodes[0]; n.CrashLoop.Count != turns {
+		t.Errorf("got the loop %+v", n.CrashLoop)
 	}
 }

@@ -221,8 +221,9 @@ func (l *Log) countOldSuccesses() {
 }
 
 // countRepeatedStarts counts the lines of each minute together where a process starts again and again, and reports
-// whether there were any. The starts near either end of such a loop stay apart, to show how it began and ended.
-func (l *Log) countRepeatedStarts() bool {
+// whether there were any. The starts near either end of such a loop stay apart, to show how it began and ended. So do
+// those near the time from which the lines are reported.
+func (l *Log) countRepeatedStarts(since time.Time) bool {
 	const keptStarts = 500
 	var starts []*tick
 	for _, t := range l.ticks.all {
@@ -238,7 +239,7 @@ func (l *Log) countRepeatedStarts() bool {
 			continue
 		}
 		for k := first + keptStarts; k < i-keptStarts; k++ {
-			isInner[starts[k]] = true
+			isInner[starts[k]] = starts[k].time().Sub(since).Abs() > time.Minute
 		}
 		first = i
 	}

@@ -48,7 +48,7 @@ func mergeFiles(t *testing.T, budget Budget, groups ...[]uint64) map[string]stri
 		}
 		whole.Merge(archive)
 	}
-	whole.Finish()
+	whole.Finish(time.Time{})
 	if !whole.Allows(whole.Usage()) {
 		t.Errorf("%v exceeds the budget %v", whole.Usage(), budget)
 	}

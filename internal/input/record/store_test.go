@@ -202,7 +202,7 @@ func TestStore_CountsTheMiddleOfALongLoop(t *testing.T) {
 		}
 		l.add(at+time.Second, "fatal", effect.Crashed)
 	}
-	l.Finish()
+	l.Finish(time.Time{})
 
 	matches, lines := l.Logs()[0].Matches(), map[string]int{}
 	for _, m := range matches {

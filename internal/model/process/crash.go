@@ -85,7 +85,7 @@ func outlivesCrashes(m *event.Match, later []*event.Match) (outlives bool) {
 		}
 		switch next.Effect {
 		case effect.StartFailed, effect.Panicked, effect.Crashed:
-			outlives = next.LastAt.Before(m.LastAt)
+			outlives = next.LastAt.Before(m.LastAt) && next.Count < m.Count // a panic has only whole seconds
 			if !outlives {
 				return false
 			}

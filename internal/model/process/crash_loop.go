@@ -36,6 +36,7 @@ type CrashLoop struct {
 // than one. A signal such as SIGQUIT is an operator's doing, and no crash.
 func (l *Lifetime) Crashes() int {
 	crashed := l.exit == ExitPanic || l.exit == ExitCrashed
+	turns := cmp.Or(l.StartLine(), &event.Match{Count: 1}).Count
 	endsAtExitLine := l.ended.Basis == Logged && l.ended.Line == l.end
 	switch {
 	case l.launch != nil && l.CrashLine() != nil:
@@ -43,9 +44,9 @@ func (l *Lifetime) Crashes() int {
 	case crashed && endsAtExitLine:
 		return l.end.Count
 	case l.exit == ExitSilent && l.ended.State == "": // many clients never log a shutdown, so only a short run counts
-		return generic.Btoi(l.StartLine() != nil && l.ended.At.Sub(l.from) <= maxLoopWindow)
+		return turns * generic.Btoi(l.StartLine() != nil && l.ended.At.Sub(l.from) <= maxLoopWindow)
 	case l.exit == ExitSilent, l.exit == ExitLogEnd && l.ended.Basis == Logged:
-		return 1
+		return turns
 	}
 	return 0
 }

@@ -115,7 +115,7 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 
 	p.mergeHeld()
 	for sess := p.Session; sess != nil; sess = sess.trusted {
-		sess.History.Record.Finish()
+		sess.History.Record.Finish(sess.from)
 	}
 	return p, ctx.Err()
 }
