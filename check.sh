@@ -36,10 +36,10 @@ trap 'rm -rf "$scratch"' EXIT
 export XDG_CONFIG_HOME="$scratch/config" NO_COLOR=1
 # With fewer garbage collections, the compiler and the tests use less CPU time. The tests hide this setting from zlog.
 export GOGC=400
-# Compile as a release does, so that the tests run what ships and the steps share their compiled packages. The quick step
-# keeps Go's defaults, because it shares its packages with a developer's own go test.
+# Compile as a release does, so that the tests run what ships and the steps share their compiled packages. Debug data
+# only takes time. The quick step keeps Go's defaults, because it shares its packages with a developer's own go test.
 user_goflags=$(go env GOFLAGS)
-[ "$*" = quick ] || export CGO_ENABLED=0 GOFLAGS="$user_goflags -trimpath"
+[ "$*" = quick ] || export CGO_ENABLED=0 GOFLAGS="$user_goflags -trimpath -gcflags=all=-dwarf=false"
 [ "$*" = quick ] || export ZLOG_TEST_EXHAUSTIVE=1
 
 # skip REASON ends the current step as skipped.
@@ -61,7 +61,7 @@ do_generate() { go generate ./...; }
 build_zlog() {
   [ ! -e "$scratch/zlog" ] || return 0
   do_generate
-  go build -o "$scratch/zlog" .
+  go build -ldflags '-s -w' -o "$scratch/zlog" .
 }
 
 do_build() {
@@ -90,7 +90,7 @@ do_modules() {
 
 do_lint() {
   # A linter cannot read code for a newer Go than the one that compiled it.
-  GOBIN=$scratch/lint/bin go install "github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v$golangci"
+  GOBIN=$scratch/lint/bin go install -ldflags '-s -w' "github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v$golangci"
   export GOMEMLIMIT=6GiB # the linters keep a large heap
   # Cached results name the files of the checkout that produced them. If it is gone, their nolint comments are missed.
   export GOLANGCI_LINT_CACHE=$scratch/lint-cache
@@ -266,7 +266,7 @@ do_race() {
   command -v "${cc%% *}" >/dev/null || skip "data races: the race detector needs a C compiler"
   packages=$(git ls-files '*.go' | grep -v _test.go | xargs grep -lE '^\s*go |\.Go\(' |
     xargs -n1 dirname | sort -u | sed 's|^|./|')
-  export CGO_ENABLED=1 GOFLAGS="$GOFLAGS -gcflags=all=-dwarf=false" # race reports need no debug information
+  export CGO_ENABLED=1
   # shellcheck disable=SC2086 # split into one argument per package
   go build -race $packages
   for filter in "${race_filters[@]}"; do
