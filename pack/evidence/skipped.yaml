@@ -131,7 +131,7 @@ recipes:
   - id: skipped-output-of-other-tool
     title: Has command output that is not known to be healthy
     steps:
-      - do: "Check that output yourself, or leave it out."
+      - do: Check that output yourself.
 
   - id: skipped-status-only
     title: Has only commands and their status, which show no known fault

@@ -301,7 +301,8 @@ func (a *Answer) interruptionNote(r *diagnosis.Result) []string {
 
 	switch {
 	case !bursts.Unrecovered.IsZero():
-		return []string{subject + " occurred. No recovery is logged after " + a.Clock.At(bursts.Unrecovered) + "."}
+		last := a.Clock.At(bursts.Unrecovered)
+		return []string{subject + " occurred. No recovery is logged yet, but the logs end soon after " + last + "."}
 	case bursts.Longest() < time.Second:
 		return []string{subject + " came and went."}
 	case bursts.Count == 1:

@@ -60,7 +60,7 @@ func TestInterruptionNote_NamesTheOnlyMessage(t *testing.T) {
 func TestInterruptionNote_DoesNotClaimAnUnseenRecovery(t *testing.T) {
 	last := diagnosis.Time{Time: time.Date(2026, 6, 12, 21, 5, 0, 0, time.UTC)}
 	r := &diagnosis.Result{Interruptions: &diagnosis.Interruptions{Count: 1, LongestMS: 9000, Unrecovered: last}}
-	const want = "1 brief burst of errors occurred. No recovery is logged after 21:05:00."
+	const want = "1 brief burst of errors occurred. No recovery is logged yet, but the logs end soon after 21:05:00."
 	if got := new(Answer).interruptionNote(r)[0]; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
