@@ -73,6 +73,13 @@ func TestPhases_EachFaultHasItsOwnCauseAndTime(t *testing.T) {
 			"09:00..09:24:45/15s controller-unavailable host", "09:25 tunneler-stops", "09:25:05 tunneler-launches",
 			"09:25:12..10:00/15s api-fails -3008(unknown_node_or_service)", "09:25:12..10:00/15s controller-unavailable host",
 		}, []string{"09:25:20..10:00/20s no-terminator wiki"}), []string{"ongoing 09:00 DNS resolution fails"}},
+		"a new terminator ends its lack, although dials then fail in another way": {rowFixture{Logs: map[string][]string{
+			"ctrl1": {"07:00 controller-starts ctrl1", "07:01..10:00 controller-runs", "09:20 terminator-added wiki", "09:00..09:19:40/20s circuit-fails wiki"},
+			"anna": {
+				"07:00 tunneler-starts anna er1", "09:00..09:19:40/20s no-terminator wiki",
+				"09:20:05..10:00/20s dial-fails wiki failed_to_establish_connection_with_terminator_address_t1._error:_(rejected_by_application)",
+			},
+		}}.files(t, readRowFile[string](t, "messages")), []string{"ongoing 09:20 Dial rejected", "over 09:00"}},
 		"an unreachable server did not time out": {hostedWiki(t, []string{
 			"09:00..09:20/20s backend-fails wiki host_is_unreachable",
 		}, []string{"09:20 tunneler-runs"}), []string{"ongoing 09:00 The tunneler cannot connect to the backend server of wiki: no route"}},

@@ -32,6 +32,8 @@ type span struct {
 	endsLogs   bool // no dial succeeds after it, and the logs end failing, so it may have only begun
 	// isAftermath is set if its error differs from that of the span before it only because a host was restarted.
 	isAftermath bool
+	// hasTerminator is set if the span before it lacked a terminator, and one was created in between.
+	hasTerminator bool
 	// opens is the earliest time of a line about its cause. It is zero if no other span precedes it closely.
 	opens time.Time
 	away  *absence // the node whose absence the span began with, or nil
@@ -101,6 +103,7 @@ func (n *Network) spansOf(service string) []*span {
 			next.Step = beforeBackend
 		}
 		next.isAftermath = len(all) > 0 && n.restartedWithoutController(hosts, all[len(all)-1], next)
+		next.hasTerminator = len(all) > 0 && n.gotTerminator(service, all[len(all)-1], next)
 
 		if len(all) == 0 || !all[len(all)-1].absorb(next, worked) {
 			all = append(all, next)
@@ -124,6 +127,15 @@ func (n *Network) spansOf(service string) []*span {
 
 // beforeBackend is the step of the dials that find no host.
 const beforeBackend dialstep.Step = "before-backend"
+
+// gotTerminator reports whether a service got the terminator that it lacked in s, and next fails for another reason.
+func (n *Network) gotTerminator(service string, s, next *span) bool {
+	if s.Why != dialreason.NobodyHosts || next.Why == "" || next.Why == dialreason.NobodyHosts {
+		return false
+	}
+	created := n.NextTerminator(service, s.last.Add(-connectTimeout)) // s may end with a vague error; see telling
+	return created != nil && !created.At.After(next.from)
+}
 
 // restartedWithoutController reports whether a host lost its controller as s began, and was restarted before next
 // without reaching it. The old process kept its terminators, whereas the new one cannot create any.
@@ -151,7 +163,8 @@ func (n *Network) restartedWithoutController(hosts []*processLog, s, next *span)
 // in both. worked is the period between them, or nil.
 func (s *span) absorb(next *span, worked *Period) bool {
 	pause := next.from.Sub(s.last)
-	isNewFault := s.differsAtBackend(next) && !next.isAftermath && s.isFaultOfItsOwn() && next.isFaultOfItsOwn()
+	differs := next.hasTerminator || s.differsAtBackend(next) && !next.isAftermath
+	isNewFault := differs && s.isFaultOfItsOwn() && next.isFaultOfItsOwn()
 	// If a fault spares some clients, their dials succeed whenever the others make none.
 	sparesSome := s.Error == next.Error && 2*s.succeeded > s.failed
 	recovered := worked != nil && pause >= MinRecovery && !sparesSome

@@ -199,11 +199,11 @@ func (n *Network) RouterReturned(failures health.Outage) bool {
 	return !at.IsZero() && at.Sub(failures.Last) < propagationDelay
 }
 
-// lastHostedBefore returns the last time at which the service got a terminator before one of the failures found none.
+// lastHostedBefore returns the last time at which the service got a terminator before one of the failures.
 func (n *Network) lastHostedBefore(failures []*observation) (last time.Time) {
 	for _, o := range failures {
 		hosted := n.hostingOf(o.service).hostedAt
-		if i, _ := slices.BinarySearchFunc(hosted, o.firstTime(), time.Time.Compare); i > 0 && isServiceWide(o.reason) {
+		if i, _ := slices.BinarySearchFunc(hosted, o.firstTime(), time.Time.Compare); i > 0 {
 			last = event.Later(last, hosted[i-1])
 		}
 	}
