@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -74,5 +75,27 @@ func TestStatus_AfterWaitsForTheNextKill(t *testing.T) {
 		if code, out, _ := zlogtest.Run(t, "", routerLog(entries), "--after", killed); (code == 0) != isResolved {
 			t.Errorf("%s: status %d:\n%s", entries, code, out)
 		}
+	}
+}
+
+func TestEndings_PortOfAnInterceptStaysTaken(t *testing.T) {
+	t.Parallel()
+	line := func(clock, level, msg string) string {
+		return fmt.Sprintf(`{"file":"github.com/openziti/ziti/tunnel/intercept/svcpoll.go:9","level":%q,"msg":%q,`+
+			`"serviceName":"db","time":"2026-11-22T%s.000Z"}`+"\n", level, msg, clock)
+	}
+	start := func(clock string, fails bool) string {
+		lines := line(clock, "info", "dns intercept IP range: 100.64.0.1 - 100.127.255.255") +
+			line(clock, "info", "checking if we can intercept newly available service db")
+		if fails {
+			lines += line(clock, "error", "failed to intercept service: listen tcp4 0.0.0.0:5432: bind: address already in use")
+		}
+		return lines
+	}
+
+	end := line("11:00:00", "info", "adding service")
+	for fails, want := range map[bool]string{true: "^✘.*failed to intercept", false: "^●.*failed to intercept"} {
+		_, out, _ := zlogtest.Run(t, start("09:00:00", true)+start("10:00:00", fails)+end, "diagnose")
+		zlogtest.CheckText(t, out, want, "")
 	}
 }
