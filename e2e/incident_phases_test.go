@@ -124,3 +124,16 @@ func TestPhases_WhatHappened(t *testing.T) {
 		}
 	}
 }
+
+func TestPhases_LastFaultIsOngoing(t *testing.T) {
+	t.Parallel()
+	for dir, want := range map[string]string{
+		"loop-then-stop":         "dial-egress-stopped",     // a router that is killed again and again is then stopped
+		"ends-at-forwarded-dial": "host-server-unreachable", // the logs end before that dial can time out
+	} {
+		logs, _ := filepath.Glob("e2e/testdata/" + dir + "/*.log.gz")
+		if d := zlogtest.Diagnose(t, "", logs...).Diagnoses[0]; d.ID != want || d.Status != diagnosis.Ongoing {
+			t.Errorf("%s: %s is %s, want an ongoing %s", dir, d.ID, d.Status, want)
+		}
+	}
+}

@@ -34,7 +34,12 @@ func (n *Network) outcomes(service string) []*observation {
 	for i := 0; service == "" && i < len(n.orderedLogs); i++ {
 		all = append(all, n.orderedLogs[i].observations...)
 	}
-	isUnsettled := func(o *observation) bool { return o.superseded || o.firstTime().IsZero() }
+	isUnsettled := func(o *observation) bool {
+		// A router reports that it passed a dial on, and any failure only later.
+		isForwarded := o.ok && o.loggedBy == dialstep.Egress
+		mayFail := isForwarded && event.Later(o.log.end(), o.log.node.WatchedUntil).Sub(o.firstTime()) < routerWait
+		return o.superseded || o.firstTime().IsZero() || mayFail
+	}
 	n.outcomesOf[service] = slices.DeleteFunc(all, isUnsettled)
 	return n.outcomesOf[service]
 }

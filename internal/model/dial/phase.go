@@ -12,6 +12,7 @@ import (
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
 )
 
 const (
@@ -274,12 +275,13 @@ func (n *Network) providers(service string) []*nodes.Node {
 	return all
 }
 
-// absencesOf returns the times in which a node was down, silent or without a control channel.
+// absencesOf returns the times in which a node was down, in a crash loop, silent or without a control channel.
 func (n *Network) absencesOf(node *nodes.Node) (all []absence) {
 	for _, p := range node.Periods {
 		isOpen := len(all) > 0 && all[len(all)-1].until.IsZero()
 		endsWithLogs := p.State == diagnosis.MemberRunning && n.lastLine.Sub(p.From) < minPhase
-		switch isAway := !p.IsProven() && !endsWithLogs; {
+		isUp := p.IsProven() || endsWithLogs
+		switch isAway := !isUp || beginsInCrashLoop(p); {
 		case isAway && !isOpen:
 			all = append(all, absence{node: node.Name, from: p.From, isOwn: true})
 		case !isAway && isOpen:
@@ -293,6 +295,15 @@ func (n *Network) absencesOf(node *nodes.Node) (all []absence) {
 		}
 	}
 	return all
+}
+
+// beginsInCrashLoop reports whether the node was in a crash loop at the start of p.
+func beginsInCrashLoop(p process.Period) bool {
+	loop := p.Loop()
+	if loop == nil || p.From.Before(loop.From) {
+		return false
+	}
+	return loop.Until.IsZero() || p.From.Before(loop.Until)
 }
 
 // HasBoundary reports whether, within a period, the failures of one of some services follow those of another phase or
