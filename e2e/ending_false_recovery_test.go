@@ -80,22 +80,24 @@ func TestStatus_AfterWaitsForTheNextKill(t *testing.T) {
 
 func TestEndings_PortOfAnInterceptStaysTaken(t *testing.T) {
 	t.Parallel()
-	line := func(clock, level, msg string) string {
-		return fmt.Sprintf(`{"file":"github.com/openziti/ziti/tunnel/intercept/svcpoll.go:9","level":%q,"msg":%q,`+
-			`"serviceName":"db","time":"2026-11-22T%s.000Z"}`+"\n", level, msg, clock)
+	line := func(clock, level, msg string, pid int) string {
+		return fmt.Sprintf(`Nov 22 %s etl ziti[%d]: {"file":"github.com/openziti/ziti/tunnel/intercept/svcpoll.go:9",`+
+			`"level":%q,"msg":%q,"time":"2026-11-22T%[1]s.000Z"}`+"\n", clock, pid, level, msg)
 	}
-	start := func(clock string, fails bool) string {
-		lines := line(clock, "info", "dns intercept IP range: 100.64.0.1 - 100.127.255.255") +
-			line(clock, "info", "checking if we can intercept newly available service db")
+	restart := func(hour string, fails bool, pid int) string {
+		lines := line(hour+":00:00", "info", "stopping proxy interceptor", pid-1) +
+			"Nov 22 " + hour + ":00:00 etl systemd[1]: Stopped ziti-proxy.service - Ziti proxy.\n" +
+			"Nov 22 " + hour + ":00:00 etl systemd[1]: Started ziti-proxy.service - Ziti proxy.\n" +
+			line(hour+":00:00", "info", "dns intercept IP range: 100.64.0.1 - 100.127.255.255", pid)
 		if fails {
-			lines += line(clock, "error", "failed to intercept service: listen tcp4 0.0.0.0:5432: bind: address already in use")
+			lines += line(hour+":00:01", "error", "failed to intercept service: listen tcp4 0.0.0.0:5432: bind: address already in use", pid)
 		}
 		return lines
 	}
 
-	end := line("11:00:00", "info", "adding service")
-	for fails, want := range map[bool]string{true: "^✘.*failed to intercept", false: "^●.*failed to intercept"} {
-		_, out, _ := zlogtest.Run(t, start("09:00:00", true)+start("10:00:00", fails)+end, "diagnose")
+	begin, end := line("08:00:00", "info", "adding service", 7), line("12:00:00", "info", "adding service", 9)
+	for fails, want := range map[bool]string{true: "ongoing since 22 Nov 09:00:01", false: "resolved · 22 Nov 09:00:01 to 11:00:00"} {
+		_, out, _ := zlogtest.Run(t, begin+restart("09", true, 8)+restart("11", fails, 9)+end, "diagnose")
 		zlogtest.CheckText(t, out, want, "")
 	}
 }

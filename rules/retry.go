@@ -81,7 +81,7 @@ func (c *checker) checkRetry(sig *Signature, r *Retry) {
 	}
 
 	operation := c.set.operations[sig.Operation]
-	inheritsSuccess := operation != nil && len(operation.Success) > 0
+	inheritsSuccess := operation != nil && (len(operation.Success) > 0 || operation.EveryStart)
 	if r.Once && len(r.Success) == 0 && !inheritsSuccess {
 		c.fail(sig.pos, sig.ID, "retried: once: nothing can end an episode; list the signatures that do in success")
 	}

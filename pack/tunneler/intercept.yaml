@@ -10,11 +10,11 @@ signatures:
     operation: intercept a service
     texts:
       - 'failed to intercept service: %s' # tunnel/intercept/svcpoll.go
-    capture: {service: serviceName, serviceId: serviceId, serviceName: serviceName}
+    capture: [serviceId, serviceName]
     harmless-note: '`can not intercept services in host mode` is expected on tunnelers that only host.'
     harmless:
       - {when: {text: can not intercept services in host mode}}
-    retried: {subject: [service], success: [story-tunnel-service-intercepted], once: true}
+    retried: {once: true}
     meaning: The intercept was not fully set up, and local applications cannot reach a service without one.
     causes:
       - id: can-not-intercept

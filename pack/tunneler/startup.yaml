@@ -448,7 +448,7 @@ signatures:
     operation: intercept a service
     texts:
       - {text: checking if we can intercept newly available service %s, level: info, quote: intercept-started} # tunnel/intercept/svcpoll.go
-    capture: {service: serviceName, serviceId: serviceId, serviceName: serviceName}
+    capture: [serviceId, serviceName]
     meaning: >-
       The identity can dial a new service, which is intercepted if it has an intercept config. On failure, `failed to
       intercept service` follows.

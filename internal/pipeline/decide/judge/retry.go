@@ -156,7 +156,7 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 			successes = slices.Concat(successes, j.goodStartsBetween(lines))
 			slices.SortFunc(successes, time.Time.Compare)
 		}
-		if p.Once {
+		if p.Once && p.IsAPI {
 			successes = j.withoutEarlySuccesses(p.success, successes, lines)
 		}
 		if p.carriesOn {
