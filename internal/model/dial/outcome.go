@@ -37,7 +37,7 @@ func (n *Network) outcomes(service string) []*observation {
 	isUnsettled := func(o *observation) bool {
 		// A router reports that it passed a dial on, and any failure only later.
 		isForwarded := o.ok && o.loggedBy == dialstep.Egress
-		mayFail := isForwarded && event.Later(o.log.end(), o.log.node.WatchedUntil).Sub(o.firstTime()) < routerWait
+		mayFail := isForwarded && event.Later(n.lastLine, n.around.End).Sub(o.firstTime()) < routerWait
 		return o.superseded || o.firstTime().IsZero() || mayFail
 	}
 	n.outcomesOf[service] = slices.DeleteFunc(all, isUnsettled)
