@@ -377,6 +377,7 @@ func TestSides_ImportOfWipedMemberIsNoGround(t *testing.T) {
 func TestClaims_RestoreOfEveryMemberLosesNothing(t *testing.T) {
 	t.Parallel()
 	const logs = "ctrl1: 07:00 starts-as-member ctrl1, 07:01 applies 30 CreateA, 09:29 controller-stops, 09:32 starts-empty ctrl1, " +
-		"09:33 bootstraps, 09:33:02 imports, 09:34..10:00 controller-runs"
+		"09:33 bootstraps, 09:33:02 imports, 09:34..10:00 controller-runs" +
+		"; ctrl2: 07:00 starts-as-member ctrl2, 09:29 controller-stops; ctrl3: 07:00 starts-as-member ctrl3, 09:29 controller-stops"
 	checkClaim(t, "data-dir-lost", claimCase{"it imports a backup", logs, ""})
 }
