@@ -153,7 +153,7 @@ func TestState_ServiceThatLostItsHost(t *testing.T) {
 	dir := host.write(t, t.TempDir(), "host.log")
 
 	zlogtest.CheckText(t, runUnwrapped(t, "state", dir), `\? wiki .*lost its last known host at 09:20:00`, "✔ wiki")
-	zlogtest.CheckText(t, runUnwrapped(t, dir), "^✔", "lost its last")
+	zlogtest.CheckText(t, runUnwrapped(t, dir), "Service wiki lost its last known host or terminator at 09:20:00", "")
 }
 
 func TestTimelineAround_RestartIsOneRow(t *testing.T) {

@@ -70,11 +70,7 @@ func serviceTable(r *diagnosis.Result, o *diagnosis.Overview, maxRows int) summa
 		}
 		t.Rows = t.Rows[:shown]
 	}
-	t.Notes = append(t.Notes, untracedNote(o.UntracedDials))
-	if !o.UntracedLoss.IsZero() {
-		t.Notes = append(t.Notes, "Terminators of services that no line names were removed at "+
-			clock.At(o.UntracedLoss)+", and none was created since.")
-	}
+	t.Notes = append(t.Notes, untracedNote(o.UntracedDials), clock.UntracedLoss(o.UntracedLoss))
 	if knownBy["id"] && knownBy["name"] {
 		t.Notes = append(t.Notes, "No line ties some IDs to a name, so one service may have two rows.")
 	}

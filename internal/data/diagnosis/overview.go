@@ -7,7 +7,7 @@ type Overview struct {
 	Services      []ServiceRecord `json:"services,omitzero"` // nil for a time before the end of the logs
 	Addresses     []NodeAddresses `json:"addresses"`
 	UntracedDials int             `json:"untraced_dials,omitempty"` // that failed, and whose lines name no service
-	UntracedLoss  Time            `json:"untraced_loss,omitzero"`   // of terminators whose services no line names
+	UntracedLoss  Time            `json:"untraced_loss,omitzero"`   // see HostLoss
 }
 
 // A ServiceRecord is what the logs show of one service. Logs that were not provided may show more.
@@ -24,7 +24,7 @@ type ServiceRecord struct {
 	Hosts       []string `json:"hosts,omitempty" text:"node"`   // the nodes that have logged that they host it
 	Routers     []string `json:"routers,omitempty" text:"node"` // through which it has been hosted
 	Terminators int      `json:"terminators,omitempty"`         // that the logs show created, and not removed
-	Lost        Time     `json:"lost,omitzero"`                 // its last known host or terminator
+	Lost        Time     `json:"lost,omitzero"`                 // see HostLoss
 	Appeared    Time     `json:"appeared,omitzero"`             // on a running tunneler; no earlier line has it
 	NeverHosted bool     `json:"never_hosted,omitempty"`        // the logs would show a terminator since Appeared
 }
@@ -39,6 +39,13 @@ type DialCount struct {
 // Pace returns the mean time from one dial to the next.
 func (c DialCount) Pace() time.Duration {
 	return c.Last.Sub(c.First.Time) / time.Duration(max(1, c.Count-1))
+}
+
+// A HostLoss is when a service lost its last known host or terminator. Without a service, it is the removal of
+// terminators whose services no line names, after which none was created.
+type HostLoss struct {
+	Service string `json:"service,omitempty" text:"log"`
+	At      Time   `json:"at"`
 }
 
 // NodeAddresses are the addresses that a node logged at its last start, or told a controller.

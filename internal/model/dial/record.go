@@ -151,6 +151,19 @@ func (n *Network) lossOf(service string) *event.Match {
 	return cmp.Or(left, n.emptied(service))
 }
 
+// Losses returns the services that have lost their last known host, and then any loss that names no service.
+func (n *Network) Losses() (all []diagnosis.HostLoss) {
+	for _, service := range n.KnownServices() {
+		if line := n.lossOf(service); line != nil && n.Deletion(service) == nil {
+			all = append(all, diagnosis.HostLoss{Service: service, At: diagnosis.Time{Time: line.At}})
+		}
+	}
+	if at := n.UntracedLoss(); !at.IsZero() {
+		all = append(all, diagnosis.HostLoss{At: at})
+	}
+	return all
+}
+
 // UntracedLoss returns when terminators that are older than the logs were last removed, if the logs would show a new
 // one, and have neither that nor a later successful dial. Otherwise it returns the zero time.
 func (n *Network) UntracedLoss() (at diagnosis.Time) {

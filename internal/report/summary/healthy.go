@@ -79,7 +79,8 @@ func (a *Answer) describeStops(r *diagnosis.Result, all []diagnosis.Stop) string
 // openFailureNotes mentions what is no finding, and yet is not known to be over or harmless.
 func (a *Answer) openFailureNotes(r *diagnosis.Result) (out []string) {
 	const minRepeats = 10
-	out = append(a.unrecoveredNote(r), a.disconnectionNote(r)...)
+	out = append(a.unrecoveredNote(r), a.lossNotes(r)...)
+	out = append(out, a.disconnectionNote(r)...)
 	for _, u := range r.Limitations {
 		if u.ID == diagnosis.Unassigned || u.ID == diagnosis.UnassignedPod {
 			out = append(out, EnsurePeriod(u.Reason))
@@ -101,6 +102,35 @@ func (a *Answer) openFailureNotes(r *diagnosis.Result) (out []string) {
 		}
 	}
 	return out
+}
+
+// lossNotes mentions the services that have lost their hosts, although no finding says that dials fail.
+func (a *Answer) lossNotes(r *diagnosis.Result) (out []string) {
+	var services []string
+	var last diagnosis.Time
+	for _, loss := range r.Unhosted {
+		if loss.Service == "" {
+			out = append(out, a.Clock.UntracedLoss(loss.At))
+		} else {
+			services = append(services, loss.Service)
+			last.Time = event.Later(last.Time, loss.At.Time)
+		}
+	}
+
+	if n := len(services); n > 0 {
+		format := textutil.Plural(n, "Service %s lost its last known host or terminator at %s.",
+			"Services %s had lost their last known hosts or terminators by %s.")
+		out = append(out, fmt.Sprintf(format, textutil.AndAtMost(services, 2, "others"), a.Clock.At(last)))
+	}
+	return out
+}
+
+// UntracedLoss says when terminators were removed whose services are unknown, or returns "" for the zero time.
+func (c Clock) UntracedLoss(at diagnosis.Time) string {
+	if at.IsZero() {
+		return ""
+	}
+	return "Terminators of services that no line names were removed at " + c.At(at) + ", and none was created since."
 }
 
 // unrecoveredNote mentions the services whose last dials failed.
