@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 	"sort"
-	"time"
 
 	"zlog/internal/data/event"
 )
@@ -218,56 +217,6 @@ func (l *Log) countOldSuccesses() {
 		}
 	}
 	l.removeEmptyTicks()
-}
-
-// countRepeatedStarts counts the lines of each minute together where a process starts again and again, and reports
-// whether there were any. The starts near either end of such a loop stay apart, to show how it began and ended. So do
-// those near the time from which the lines are reported.
-func (l *Log) countRepeatedStarts(since time.Time) bool {
-	const keptStarts = 500
-	var starts []*tick
-	for _, t := range l.ticks.all {
-		if l.series[t.series].role == startup {
-			starts = append(starts, t)
-		}
-	}
-
-	isInner := map[*tick]bool{}
-	first := 0
-	for i := 1; i <= len(starts); i++ {
-		if i < len(starts) && starts[i-1].until(starts[i].at).Abs() <= time.Minute {
-			continue
-		}
-		for k := first + keptStarts; k < i-keptStarts; k++ {
-			isInner[starts[k]] = starts[k].time().Sub(since).Abs() > time.Minute
-		}
-		first = i
-	}
-	if len(isInner) == 0 {
-		return false
-	}
-
-	var minute *tick // the start with which it began; nil outside a loop
-	counts := map[uint32]*tick{}
-	for _, t := range l.ticks.all {
-		role := l.series[t.series].role
-		if role == startup && !isInner[t] {
-			minute = nil
-		} else if role == startup && (minute == nil || t.series == minute.series && minute.until(t.at) > time.Minute) {
-			minute = t
-			clear(counts)
-		}
-
-		switch {
-		case minute == nil || role.isTraced():
-		case counts[t.series] != nil && counts[t.series].absorb(t):
-			t.count = 0
-		default:
-			counts[t.series] = t
-		}
-	}
-	l.removeEmptyTicks()
-	return true
 }
 
 // giveUp drops the oldest quarter of a log's ticks, and reports whether it could drop any. It passes over those that

@@ -191,6 +191,23 @@ func TestStore_CircuitDividesSeriesOnlyWhereItIsAwaited(t *testing.T) {
 	}
 }
 
+func TestStore_KeepsTheTurnsApartWhereALoopChanges(t *testing.T) {
+	const turns, changed = 3000, 1503
+	l := &testLog{Store: New(nil, BatchBudget)}
+	for i := range turns {
+		at := time.Duration(i) * 10 * time.Second
+		l.add(at, "starting", effect.Starting)
+		l.add(at+time.Second, []string{"panic", "fatal"}[i/changed], effect.Crashed)
+	}
+	l.Finish(time.Time{})
+
+	matches := l.Logs()[0].Matches()
+	first := slices.IndexFunc(matches, func(m *event.Match) bool { return m.Signature == "fatal" })
+	if around := matches[first-3 : first+1]; slices.ContainsFunc(around, func(m *event.Match) bool { return m.Count > 1 }) {
+		t.Error("turns are counted together across the change")
+	}
+}
+
 func TestStore_CountsTheMiddleOfALongLoop(t *testing.T) {
 	const turns = 3000
 	l := &testLog{Store: New(nil, BatchBudget)}
