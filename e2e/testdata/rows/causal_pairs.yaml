@@ -163,6 +163,20 @@ later-backend-error:
   with: [host-server-breaks-connections ongoing 09:10:20-, host-server-unreachable over 09:00-09:10]
   without: [host-server-unreachable unknown 09:00-09:20, '> host-server-breaks-connections unknown 09:10:20-09:20']
 
+# A service has no host for 20 minutes. The host returns, and cannot reach the backend server.
+other-reach:
+  logs:
+    ctrl1:
+      - 07:00 controller-starts ctrl1
+      - 07:01 terminator-added wiki
+      - 09:00 terminator-removed wiki
+      - 09:00:05..09:19:45/20s circuit-fails wiki
+      - 09:20 terminator-added wiki
+      - 09:20:05..09:59:45/20s circuit-rejected wiki
+      - 10:00 controller-runs
+  with: [host-rejected-by-application ongoing 09:20:05-, dial-nobody-hosts over 09:00:05-09:20 (asks for a log)]
+  without: [dial-nobody-hosts ongoing 09:00:05- (asks for a log), '> host-rejected-by-application ongoing 09:20:05-']
+
 # A host cannot reach its router. At another site, a service has no terminators for a while.
 off-the-path:
   logs:

@@ -109,6 +109,7 @@ terminator-removed: '{"level":"info","msg":"removed terminators","routerId":"er1
 identity-disabled: '{"level":"error","msg":"authentication failed, identity is disabled (disabledAt: 2026-11-22 08:59:00 +0000 UTC, disabledUntil: <nil>)","identityId":"$1"}'
 abstains: '{"level":"warning","msg":"not part of stable configuration, aborting election"}'
 circuit-fails: '{"level":"error","msg":"responded with error","operation":"create.circuit","error":"service id-$1 has no terminators"}'
+circuit-rejected: '{"level":"error","msg":"responded with error","operation":"create.circuit","error":"exceeded maximum [2] retries creating circuit [c/c$N] (error creating route for [s/c$N] on [r/er1] (error creating route for [c/c$N]: failed to establish connection with terminator address t-$1. error: (rejected by application)))"}'
 write-refused: '{"level":"error","msg":"responded with error","error":"unable to execute command, cluster has no leader"}'
 terminator-refused: '{"level":"error","msg":"responded with error","terminatorId":"t$N","routerId":"$1","error":"invalid edge router for session"}'
 circuit-event: '{"namespace":"circuit","timestamp":"$TIME","event_type":"failed","circuit_id":"c$N","service_id":"id-$1","failure_cause":"NO_TERMINATORS"}'

@@ -1,6 +1,7 @@
 package dial
 
 import (
+	"iter"
 	"slices"
 	"time"
 
@@ -43,6 +44,22 @@ func (n *Network) ReachOf(m *event.Match) Reach {
 		if o.folded || m.Count > 1 || o.line == m.Line || o.line+1 == m.Line {
 			return o.reach()
 		}
+	}
+	return UnknownReach
+}
+
+// CommonReach returns the reach of the first and the last dial that some ordered lines report, if it is the same.
+func (n *Network) CommonReach(lines []*event.Match) Reach {
+	firstKnown := func(all iter.Seq2[int, *event.Match]) Reach {
+		for _, m := range all {
+			if reach := n.ReachOf(m); reach != UnknownReach {
+				return reach
+			}
+		}
+		return UnknownReach
+	}
+	if first := firstKnown(slices.All(lines)); first != UnknownReach && first == firstKnown(slices.Backward(lines)) {
+		return first
 	}
 	return UnknownReach
 }

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
+	"zlog/internal/model/dial"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -88,6 +89,12 @@ var groupingTable = table.New([]table.Row[causalPair, strength]{
 		Try: func(p causalPair) (strength, bool) { return unrelated, p.isLaterBackendError() }},
 	{Name: finding.Declared, Says: "A rule or their own lines show that one is a consequence of the other.",
 		Try: func(p causalPair) (strength, bool) { return byOrigin, p.causes.hasOriginOf(p.effects) }},
+	// Dials to wiki find no terminator until 09:10. From then on, its host rejects them.
+	{Name: "other-reach", Says: "A dial that finds no terminator reaches no host, so neither failure causes the other.",
+		Try: func(p causalPair) (strength, bool) {
+			a, b := p.cause.Reach, p.effect.Reach
+			return unrelated, min(a, b) == dial.ReachedController && max(a, b) == dial.ReachedHost
+		}},
 	// An enrollment fails with a truncated token at 09:00, and with an expired one at 09:05.
 	{Name: "separate-attempts", Says: "Each is the error of its own attempt at an operation, such as an enrollment.",
 		Try: func(p causalPair) (strength, bool) { return unrelated, areSeparateAttempts(p.cause, p.effect) }},
