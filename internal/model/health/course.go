@@ -4,8 +4,10 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/subject"
 )
 
 // A Course is how a finding went: when it occurred, and whether it is over. Its fields are those of a Diagnosis. Only
@@ -51,7 +53,7 @@ func Counted(lines event.Run, isProblem bool, end time.Time) Course {
 	}
 
 	var c Course
-	c.SetOccurrences([]diagnosis.Occurrence{e.Occurrence()})
+	c.SetOutages([]Outage{e})
 	return c
 }
 
@@ -101,21 +103,23 @@ func (c *Course) Age(lines []*event.Match, endOf func(node string) time.Time) {
 		func(m *event.Match) bool { return m.At.IsZero() || endOf(m.Node).Sub(m.LastAt) < staleAfter })
 }
 
-// SetOccurrences sets c's occurrences, status and times from the occurrences at each place (a node, or a subject on a
-// node). Each place's occurrences must be in order. Occurrences that overlap are merged. Status is the worst final
-// status of any place; From and Until are those of the last occurrence with that status.
-func (c *Course) SetOccurrences(places ...[]diagnosis.Occurrence) {
-	c.setOccurrences(relapseWindow, places)
+// SetOutages sets c's occurrences, status and times from the outages at each place (a node, or a subject on a node).
+// Each place's outages must be in order. Those that overlap are merged. The status is the worst final status of any
+// place; From and Until are those of the last occurrence with that status.
+func (c *Course) SetOutages(places ...[]Outage) {
+	c.setOccurrences(relapseWindow, generic.Map(places, occurrencesOf)...)
 }
 
-// SetExactOccurrences is SetOccurrences for occurrences with proven recoveries. It merges only those that overlap.
-func (c *Course) SetExactOccurrences(all []diagnosis.Occurrence) {
-	c.setOccurrences(0, [][]diagnosis.Occurrence{all})
+// SetExactOutages is SetOutages for outages with proven recoveries. It merges only those that overlap.
+func (c *Course) SetExactOutages(all []Outage) { c.setOccurrences(0, occurrencesOf(all)) }
+
+func occurrencesOf(all []Outage) []diagnosis.Occurrence {
+	return generic.Map(all, func(e Outage) diagnosis.Occurrence { return e.Occurrence() })
 }
 
-func (c *Course) setOccurrences(window time.Duration, places [][]diagnosis.Occurrence) {
+func (c *Course) setOccurrences(window time.Duration, places ...[]diagnosis.Occurrence) {
 	c.Occurrences = nil
-	c.status = ""
+	c.status = diagnosis.UnknownStatus
 	all := slices.Concat(places...)
 	if len(all) == 0 {
 		return
@@ -168,39 +172,22 @@ func (c *Course) LastSeenIn(lines []*event.Match, mayShorten bool) {
 	}
 }
 
-// EndOccurrences records that c is over. Occurrences without a recovery end with their last line.
-func (c *Course) EndOccurrences() {
-	for i := range c.Occurrences {
-		o := &c.Occurrences[i]
-		if o.Until.IsZero() {
-			o.Until = o.Last
-		}
-		o.Status = diagnosis.Resolved
-		c.From = o.From
-		c.Until = o.Until
-	}
-	c.status = diagnosis.Resolved
-}
+// Settle adds what is known beyond the lines of c, such as a later run of its command: a sign for each of its subjects,
+// of which the worst counts. The zero Sign means that the input cannot show how a subject is now.
+func (c *Course) Settle(signs ...subject.Sign) {
+	whole := diagnosis.Occurrence{Status: c.status}
+	sign := slices.MaxFunc(signs, func(a, b subject.Sign) int {
+		return CompareStatus(Settled(whole, a).Status, Settled(whole, b).Status)
+	})
 
-// EndAt records that the last occurrence of c ended at a time.
-func (c *Course) EndAt(until diagnosis.Time) {
+	c.status = Settled(whole, sign).Status
 	c.Occurrences = slices.Clone(c.Occurrences)
-	last := &c.Occurrences[len(c.Occurrences)-1]
-	last.Status, last.Until = diagnosis.Resolved, until
-	c.status, c.Until = diagnosis.Resolved, until
-}
-
-// Doubt records that the input is too short to show that c is ongoing.
-func (c *Course) Doubt() {
-	if c.status != diagnosis.Ongoing {
-		return
+	for i := range slices.Backward(c.Occurrences) {
+		c.Occurrences[i] = Settled(c.Occurrences[i], sign)
+		sign.At = time.Time{} // it dates only the end of the last
 	}
-
-	c.status = diagnosis.UnknownStatus
-	for i := range c.Occurrences {
-		if c.Occurrences[i].Status == diagnosis.Ongoing {
-			c.Occurrences[i].Status = diagnosis.UnknownStatus
-		}
+	if n := len(c.Occurrences); n > 0 && c.status == diagnosis.Resolved {
+		c.From, c.Until = c.Occurrences[n-1].From, c.Occurrences[n-1].Until
 	}
 }
 
@@ -217,12 +204,12 @@ func extend(o *diagnosis.Occurrence, p diagnosis.Occurrence) {
 	}
 }
 
-// worseStatus returns the more serious of two statuses.
+// CompareStatus orders statuses from the least serious to the most.
+func CompareStatus(a, b diagnosis.Status) int {
+	order := []diagnosis.Status{diagnosis.Resolved, diagnosis.UnknownStatus, diagnosis.Ongoing}
+	return slices.Index(order, a) - slices.Index(order, b)
+}
+
 func worseStatus(a, b diagnosis.Status) diagnosis.Status {
-	for _, s := range []diagnosis.Status{diagnosis.Ongoing, diagnosis.UnknownStatus} {
-		if a == s || b == s {
-			return s
-		}
-	}
-	return diagnosis.Resolved
+	return slices.MaxFunc([]diagnosis.Status{a, b}, CompareStatus)
 }

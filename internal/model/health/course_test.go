@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/subject"
 )
 
 func atMinute(m int) diagnosis.Time {
@@ -17,7 +18,7 @@ func resolvedOccurrence(from, last, until int) diagnosis.Occurrence {
 	return diagnosis.Occurrence{From: atMinute(from), Last: atMinute(last), Until: atMinute(until), Status: diagnosis.Resolved}
 }
 
-func TestSetOccurrences_MergesPlaces(t *testing.T) {
+func TestCourse_MergesPlaces(t *testing.T) {
 	first, second := []diagnosis.Occurrence{resolvedOccurrence(10, 14, 15), resolvedOccurrence(500, 500, 501)}, []diagnosis.Occurrence{resolvedOccurrence(12, 16, 17)}
 	ongoing := diagnosis.Occurrence{From: atMinute(502), Last: atMinute(502), Status: diagnosis.Ongoing}
 	for name, tc := range map[string]struct {
@@ -30,7 +31,7 @@ func TestSetOccurrences_MergesPlaces(t *testing.T) {
 		"relapse": {[][]diagnosis.Occurrence{{resolvedOccurrence(10, 10, 11), resolvedOccurrence(14, 14, 15), resolvedOccurrence(18, 18, 19)}}, []diagnosis.Occurrence{resolvedOccurrence(10, 18, 19)}},
 	} {
 		var d Course
-		d.SetOccurrences(tc.places...)
+		d.setOccurrences(relapseWindow, tc.places...)
 		if !slices.EqualFunc(d.Occurrences, tc.want, func(a, b diagnosis.Occurrence) bool {
 			return a.From == b.From && a.Last == b.Last && a.Until == b.Until && a.Status == b.Status
 		}) {
@@ -47,13 +48,13 @@ func TestCourse_Status(t *testing.T) {
 	over := diagnosis.Occurrence{From: stamp(50), Last: stamp(51), Until: stamp(53), Status: diagnosis.Resolved}
 	course := func(end bool, places ...[]diagnosis.Occurrence) any {
 		var c Course
-		if c.SetOccurrences(places...); end {
-			c.EndOccurrences()
+		if c.setOccurrences(relapseWindow, places...); end {
+			c.Settle(subject.Passing)
 		}
 		return show(c.status, since(c.From.Time)+"-"+since(c.Until.Time), c.Past())
 	}
 	check(t, []row{
-		{"no occurrences", course(false), "- false"},
+		{"no occurrences", course(false), "unknown - false"},
 		{"the last status of a place counts", course(false, list(open, over)), "over 50-53 true"},
 		{"the worst place counts", course(false, list(open), list(over), nil), "unknown 0- false"},
 		{"ended at its last line", course(true, list(open)), "over 0-2 true"},
@@ -80,7 +81,7 @@ func TestCourse_LastSeenIn(t *testing.T) {
 
 func courseOf(all ...diagnosis.Occurrence) *Course {
 	var c Course
-	c.SetOccurrences(all)
+	c.setOccurrences(relapseWindow, all)
 	return &c
 }
 
@@ -113,8 +114,22 @@ func TestCourse_IsBrief(t *testing.T) {
 	})
 }
 
+func TestCourse_SettleTakesTheWorstSign(t *testing.T) {
+	works, fails := subject.Sign{Condition: subject.Working, At: minute(70)}, subject.Sign{Condition: subject.Failing}
+	settled := func(signs ...subject.Sign) any {
+		c := courseOf(ongoingSince(60))
+		c.Settle(signs...)
+		return showCourse(*c)
+	}
+	check(t, []row{
+		{"a later success dates the end", settled(works), "over 60 [over 60-70] false"},
+		{"one subject still fails", settled(works, fails), "ongoing 60 [ongoing 60-] false"},
+		{"nothing is known of one", settled(works, subject.Sign{}), "unknown 60 [unknown 60-] false"},
+	})
+}
+
 func TestCourse_Revisions(t *testing.T) {
-	doubted := func(c *Course) any { c.Doubt(); return showCourse(*c) }
+	doubted := func(c *Course) any { c.Settle(subject.Sign{}); return showCourse(*c) }
 	isStale := func(status diagnosis.Status, end float64) bool {
 		c := Course{status: status}
 		c.Age(linesAt(0), func(string) time.Time { return minute(end) })

@@ -22,6 +22,6 @@
 // It owns these facts:
 //
 //   - When a connection was up: Node.Connections and History.RaftSpans (Replay).
-//   - The status of a subject, an incident and a finding: Fate and Course, whose status no other package can set.
-//     Package judge supplies the failures and successes of one candidate, and package link names the subjects.
+//   - The status of a subject, an incident and a finding: Subject.Fate derives each, and a Course only holds it. Other
+//     packages supply outages and signs: package judge those of one candidate, and package link the subjects.
 package health

@@ -5,8 +5,10 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/subject"
 )
 
 // An Outage is a period in which the attempts of one operation failed, and what ended it. Status, start times and
@@ -230,73 +232,62 @@ func (e *Outage) requiredSilence(floor time.Duration) time.Duration {
 
 // Occurrence converts e to an occurrence for the report.
 func (e *Outage) Occurrence() diagnosis.Occurrence {
-	o := diagnosis.Occurrence{From: diagnosis.Time{Time: e.From}, Last: diagnosis.Time{Time: e.Last}}
-	switch e.End {
-	case Open:
-		o.Status = diagnosis.Ongoing
-	case Unobserved:
-		o.Status = diagnosis.UnknownStatus
-	default:
-		o.Until.Time = e.Until
-		o.Status = diagnosis.Resolved
-		o.FellSilent = e.End == Silence
-	}
-	return o
+	o := diagnosis.Occurrence{Status: diagnosis.Ongoing, FellSilent: e.End == Silence}
+	o.From.Time, o.Last.Time = e.From, e.Last
+	return Settled(o, e.sign())
 }
 
-// PersistentOccurrences returns the occurrences of a failure that is not retried, which only a success line can end.
-// observable reports whether the log would contain that line; if not, the status of an old failure is unknown.
-func PersistentOccurrences(
-	failures []Outage,
-	successes []time.Time,
-	observable bool,
-	end time.Time,
-) []diagnosis.Occurrence {
+// sign returns what the end of e shows about its subject.
+func (e *Outage) sign() subject.Sign {
+	switch e.End {
+	case Open:
+		return subject.Sign{Condition: subject.Failing}
+	case Unobserved:
+		return subject.Sign{}
+	}
+	return subject.Sign{Condition: subject.Working, At: e.Until}
+}
+
+// PersistentOutages returns the outages of a failure that is not retried, which only a success line can end.
+// observable reports whether the log would contain that line; if not, the end of an old failure is unobserved.
+func PersistentOutages(failures []Outage, successes []time.Time, observable bool, end time.Time) []Outage {
 	track := Track{Successes: successes, End: end}
 	if !observable {
 		track.Gap = event.Unrelated
 	}
 
-	var out []diagnosis.Occurrence
-	for _, e := range track.Outages(failures) {
+	out := track.Outages(failures)
+	for i, e := range out {
 		stale := e.End == Open && !observable && end.Sub(e.Last) > event.Unrelated
 		if e.End == Silence || stale {
-			e.End = Unobserved
+			out[i].End = Unobserved
 		}
-		out = append(out, e.Occurrence())
 	}
 	return out
 }
 
-// SeparateOccurrences returns the occurrences of events that end with their last line.
-func SeparateOccurrences(events []Outage) (out []diagnosis.Occurrence) {
-	for _, e := range events {
-		e.Until = e.Last
-		e.End = Success
-		out = append(out, e.Occurrence())
-	}
-	return out
+// SeparateOutages returns the outages of events that end with their last line.
+func SeparateOutages(events []Outage) []Outage {
+	return generic.Map(events, func(e Outage) Outage { return Outage{From: e.From, Last: e.Last, End: Success} })
 }
 
-// RecurringOccurrences returns the occurrences of a diagnosis whose lines repeat for as long as the fault lasts, so
-// that silence ends it, too.
-func RecurringOccurrences(failures []Outage, successes []time.Time, end time.Time) []diagnosis.Occurrence {
+// RecurringOutages returns the outages of a diagnosis whose lines repeat for as long as the fault lasts, so that
+// silence ends it, too.
+func RecurringOutages(failures []Outage, successes []time.Time, end time.Time) []Outage {
 	track := Track{Successes: successes, End: end, Gap: event.Unrelated}
-	var out []diagnosis.Occurrence
 	bare := slices.Clone(failures) // their lines can be many, and only those of an outage that fell silent matter
 	for i := range bare {
 		bare[i].Lines = nil
 	}
 
-	for _, e := range track.Outages(bare) {
+	out := track.Outages(bare)
+	for i, e := range out {
 		if silence := end.Sub(e.Last); e.End == Open && silence > event.Unrelated {
 			first, _ := slices.BinarySearchFunc(failures, e, ByStart)
 			if last := Merge(failures[first:]); silence > last.requiredSilence(event.Unrelated) {
-				e.Until = e.Last
-				e.End = Silence
+				out[i].End = Silence
 			}
 		}
-		out = append(out, e.Occurrence())
 	}
 	return out
 }
@@ -312,14 +303,19 @@ func Turns(
 			o := whole
 			o.From.Time, o.Last.Time = e.From, e.Last
 			if e.End == Silence || periodic && end.Sub(e.Last) > track.Gap {
-				o.Status = diagnosis.Resolved
-				o.Until = o.Last
+				o = Ended(o, e.Last)
 			}
 			if !yield(o, e.Lines) {
 				return
 			}
 		}
 	}
+}
+
+// Ended returns the part of o up to one of its failures, after which its subject worked.
+func Ended(o diagnosis.Occurrence, last time.Time) diagnosis.Occurrence {
+	o.Status, o.Last.Time = diagnosis.Ongoing, last
+	return Settled(o, subject.Sign{Condition: subject.Working})
 }
 
 // Failures returns one outage for each match that has a time. The matches must be in order.

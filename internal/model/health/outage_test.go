@@ -25,8 +25,8 @@ func TestPersistent_OnlySuccessEndsAnOccurrence(t *testing.T) {
 		"the last one is recent": {nil, false, 11, []diagnosis.Status{unknown, ongoing}},
 	} {
 		var got []diagnosis.Status
-		for _, o := range PersistentOccurrences(failures, tc.successes, tc.observable, at(tc.end)) {
-			got = append(got, o.Status)
+		for _, o := range PersistentOutages(failures, tc.successes, tc.observable, at(tc.end)) {
+			got = append(got, o.Occurrence().Status)
 		}
 		if !slices.Equal(got, tc.want) {
 			t.Errorf("%s: got %v, want %v", name, got, tc.want)
@@ -99,9 +99,9 @@ func TestTrack_Conclude(t *testing.T) {
 	})
 }
 
-func TestRecurringOccurrences(t *testing.T) {
+func TestRecurringOutages(t *testing.T) {
 	occurrences := func(lines []*event.Match, end float64, successes ...float64) any {
-		return each(RecurringOccurrences(Failures(lines), minutes(successes...), minute(end)), showOccurrence)
+		return each(occurrencesOf(RecurringOutages(Failures(lines), minutes(successes...), minute(end))), showOccurrence)
 	}
 	check(t, []row{
 		{"recent", occurrences(linesAt(0, 1), 91), "[ongoing 0-]"},

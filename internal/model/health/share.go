@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/data/event"
+	"zlog/internal/model/subject"
 )
 
 // A Share is the part that a finding has in one incident.
@@ -20,7 +20,7 @@ type Share struct {
 // Leading returns the course of a finding that leads some incidents, which must be in order, and is reported with one
 // of them. If they return on a schedule, since is the start of the first.
 func (c Course) Leading(led []Share, reported Outcome, since time.Time) Course {
-	out := Course{status: reported.Status, From: reported.From, Until: reported.Until, Pattern: c.Pattern}
+	out := Course{status: reported.Decisive.status, From: reported.From, Until: reported.Until, Pattern: c.Pattern}
 	for _, s := range led {
 		if s.keepsOwnOccurrences() {
 			out.Occurrences = append(out.Occurrences, s.Own...)
@@ -54,7 +54,7 @@ func (s Share) keepsOwnOccurrences() bool {
 
 // During returns c with the status of one of its incidents.
 func (c Course) During(o Outcome) Course {
-	c.status, c.Silence = o.Status, o.Silence()
+	c.status, c.Silence = o.Decisive.status, o.Silence()
 	return c
 }
 
@@ -65,7 +65,7 @@ func (c Course) Following(shares []Share, reported Outcome) Course {
 	for _, s := range shares {
 		for _, o := range s.Own {
 			if !s.Conclusive {
-				o = endWith(o, s.Incident)
+				o = Settled(o, signOf(s.Incident))
 			}
 			all = append(all, o)
 		}
@@ -73,7 +73,7 @@ func (c Course) Following(shares []Share, reported Outcome) Course {
 
 	slices.SortStableFunc(all, func(a, b diagnosis.Occurrence) int { return a.From.Compare(b.From.Time) })
 	if !slices.EqualFunc(all, c.Occurrences, func(a, b diagnosis.Occurrence) bool { return a.Status == b.Status }) {
-		c.SetOccurrences(all)
+		c.setOccurrences(relapseWindow, all)
 	}
 	c.stale = (c.stale || reported.Stale) && c.status == diagnosis.UnknownStatus
 	if c.status == diagnosis.UnknownStatus {
@@ -82,14 +82,10 @@ func (c Course) Following(shares []Share, reported Outcome) Course {
 	return c
 }
 
-// endWith returns an occurrence of a symptom that does not outlast its incident.
-func endWith(symptom, incident diagnosis.Occurrence) diagnosis.Occurrence {
-	if incident.Status == diagnosis.UnknownStatus && symptom.Status == diagnosis.Ongoing {
-		symptom.Status = diagnosis.UnknownStatus
+// signOf returns what the end of an incident shows about its symptoms.
+func signOf(incident diagnosis.Occurrence) subject.Sign {
+	conditions := map[diagnosis.Status]subject.Condition{
+		diagnosis.Ongoing: subject.Failing, diagnosis.Resolved: subject.Working,
 	}
-	if incident.Status == diagnosis.Resolved && symptom.Status != diagnosis.Resolved {
-		symptom.Status = diagnosis.Resolved
-		symptom.Until.Time = event.Later(symptom.Last.Time, incident.Until.Time)
-	}
-	return symptom
+	return subject.Sign{Condition: conditions[incident.Status], At: incident.Until.Time}
 }

@@ -21,7 +21,7 @@ func resolvedAt(from, until float64) diagnosis.Occurrence {
 
 func TestCourse_Leading(t *testing.T) {
 	lead := func(s Share, scheduled time.Time) any {
-		return showCourse(Course{}.Leading(list(s), Outcome{Occurrence: s.Incident}, scheduled))
+		return showCourse(Course{}.Leading(list(s), Outcome{Occurrence: s.Incident, Decisive: Fate{status: s.Incident.Status}}, scheduled))
 	}
 	twice := list(resolvedAt(0, 3), resolvedAt(20, 23))
 	check(t, []row{
@@ -35,7 +35,7 @@ func TestCourse_Leading(t *testing.T) {
 func TestCourse_Following(t *testing.T) {
 	follow := func(incident diagnosis.Occurrence, conclusive bool) any {
 		var own Course
-		own.SetOccurrences(list(ongoingSince(1)))
+		own.setOccurrences(relapseWindow, list(ongoingSince(1)))
 		got := own.Following(list(Share{incident, own.Occurrences, conclusive}), Outcome{Occurrence: incident, Stale: true})
 		if own.Occurrences[0].Status != diagnosis.Ongoing {
 			t.Errorf("the finding's own outage was changed: %v", own)

@@ -8,6 +8,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/base/table"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/model/subject"
 )
 
@@ -84,6 +85,21 @@ func (s Subject) Fate() Fate {
 	status, rule := statuses.Decide(&f)
 	f.status, f.decidedBy = cmp.Or(status, diagnosis.UnknownStatus), cmp.Or(rule, unproven)
 	return f
+}
+
+// Settled returns an occurrence as it stands after one more sign of its subject. A sign without a later time stands at
+// the last failure.
+func Settled(o diagnosis.Occurrence, sign subject.Sign) diagnosis.Occurrence {
+	if o.Status == diagnosis.Resolved {
+		return o
+	}
+
+	sign.At = event.Later(sign.At, o.Last.Time)
+	f := Subject{Record: subject.NewRecord(sign), Failed: o.Last.Time, Lasts: o.Status == diagnosis.Ongoing}.Fate()
+	if o.Status = f.status; o.Status == diagnosis.Resolved {
+		o.Until.Time = f.At
+	}
+	return o
 }
 
 // Status returns whether the subject still fails.

@@ -28,7 +28,7 @@ const (
 type Sign struct {
 	Condition
 	At   time.Time    // of the last failure that Line stands for, or from when the subject worked
-	Line *event.Match // nil only in the zero Sign. The text of most successes is not kept.
+	Line *event.Match // nil if no single line shows it. The text of most successes is not kept.
 	Says string       // what Line shows, as a sentence without its period
 }
 
@@ -40,6 +40,9 @@ func Fails(line *event.Match, says string) Sign { return Sign{Failing, line.Last
 
 // Retires returns the sign that a line shows a subject to be gone for good.
 func Retires(line *event.Match, says string) Sign { return Sign{Retired, line.At, line, says} }
+
+// Passing is the sign of an event that is no fault, such as a planned restart, so that no return is due.
+var Passing = Sign{Condition: Retired}
 
 // IsPending reports whether s shows an attempt at a recovery that has yet to prove itself.
 func (s Sign) IsPending() bool { return s.Condition == Unknown && s.Line != nil }

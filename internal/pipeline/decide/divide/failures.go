@@ -137,9 +137,7 @@ func (cut Cutter) splitBetween(f *finding.Failure, last, start time.Time) (befor
 		if o.From.Before(start) {
 			early := o
 			if !o.Last.Before(start) || o.Status != diagnosis.Resolved {
-				early.Status = diagnosis.Resolved
-				early.Last.Time = last
-				early.Until.Time = last
+				early = health.Ended(o, last)
 			}
 			before.Occurrences = append(before.Occurrences, early)
 		}

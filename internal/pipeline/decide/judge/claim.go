@@ -21,9 +21,9 @@ func noteOpenClaims(c *finding.Judged) {
 	}
 }
 
-// claimedOccurrences returns the occurrences of the lines of a signature that makes a claim about their writer.
+// claimedOutages returns the outages of the lines of a signature that makes a claim about their writer.
 // successes are those of the failed operation.
-func (j *judge) claimedOccurrences(c *finding.Judged, ms []*event.Match, successes []time.Time) []diagnosis.Occurrence {
+func (j *judge) claimedOutages(c *finding.Judged, ms []*event.Match, successes []time.Time) []health.Outage {
 	claim := diagnosis.Claim{Kind: c.Signature.Claim, Nodes: []string{ms[0].Node}}
 	failures := generic.Map(ms, func(m *event.Match) time.Time { return m.LastAt })
 	slices.SortFunc(failures, time.Time.Compare)
@@ -41,19 +41,19 @@ func (j *judge) claimedOccurrences(c *finding.Judged, ms []*event.Match, success
 	}
 
 	isObservable := status.WouldShowEnd(j.History, claim, last)
-	all := health.PersistentOccurrences(health.Failures(ms), ends, isObservable, j.EndFor(claim))
-	c.AddClaim(claim, len(all) == 0 || all[len(all)-1].Status != diagnosis.Resolved)
-	return doubtOpenClaim(j.Scope, claim, all)
+	all := outagesOfClaim(j.Scope, claim, health.Failures(ms), ends, isObservable, j.EndFor(claim))
+	c.AddClaim(claim, len(all) == 0 || !all[len(all)-1].End.IsRecovery())
+	return all
 }
 
-// doubtOpenClaim gives the last of some occurrences an unknown status, if a repair may have gone unlogged.
-func doubtOpenClaim(s *finding.Scope, claim diagnosis.Claim, all []diagnosis.Occurrence) []diagnosis.Occurrence {
-	if len(all) == 0 {
-		return all
-	}
-	last := &all[len(all)-1]
-	if last.Status == diagnosis.Ongoing && status.MayHaveEndedUnseen(s.History, claim, last.Last.Time) {
-		last.Status = diagnosis.UnknownStatus
+// outagesOfClaim is health.PersistentOutages for failures with a claim, whose repair may have gone unlogged.
+func outagesOfClaim(
+	s *finding.Scope, claim diagnosis.Claim, failures []health.Outage, ends []time.Time, observable bool, end time.Time,
+) []health.Outage {
+	all := health.PersistentOutages(failures, ends, observable, end)
+	n := len(all) - 1
+	if n >= 0 && all[n].End == health.Open && status.MayHaveEndedUnseen(s.History, claim, all[n].Last) {
+		all[n].End = health.Unobserved
 	}
 	return all
 }

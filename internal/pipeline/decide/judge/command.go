@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"zlog/internal/base/generic"
-	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/subject"
 	"zlog/internal/pipeline/decide/finding"
 )
 
@@ -29,7 +29,7 @@ func IsCommandOutput(s *finding.Scope, m *event.Match) bool {
 	return slices.ContainsFunc(s.Of(CommandFact), func(run *event.Match) bool { return printed(run, m) })
 }
 
-// resolveByLaterRun applies to a pasted terminal session. It marks c as resolved if all lines of c are the output of
+// resolveByLaterRun applies to a pasted terminal session. What c is about works if all its lines are the output of
 // commands that were later run again without those lines. If the commands succeeded despite the lines, c is no problem.
 func (j *judge) resolveByLaterRun(c *finding.Judged) {
 	runs := j.Of(CommandFact)
@@ -40,11 +40,9 @@ func (j *judge) resolveByLaterRun(c *finding.Judged) {
 	hasAllLines := c.Kind == finding.Signature && c.Count <= len(c.Lines) // repetitions have no line numbers
 	switch {
 	case hasAllLines && generic.Every(c.Lines, func(m *event.Match) bool { return precedesSuccess(m, runs) }):
-		c.Transient = true
-		c.Severity = diagnosis.Info
-		c.EndOccurrences()
+		excuse(c)
 	case generic.Every(c.Lines, func(m *event.Match) bool { return isSuperseded(m, c, runs) }):
-		c.EndOccurrences()
+		c.Settle(subject.Sign{Condition: subject.Working})
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"zlog/internal/base/generic"
-	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/input/streams"
@@ -53,9 +52,7 @@ func (j *judge) excuseExits(found []*finding.Judged) {
 	}
 
 	for _, c := range problems {
-		c.Transient = true
-		c.Severity = diagnosis.Info
-		c.EndOccurrences()
+		excuse(c)
 	}
 }
 

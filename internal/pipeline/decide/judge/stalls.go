@@ -11,6 +11,7 @@ import (
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/health"
+	"zlog/internal/model/subject"
 	"zlog/internal/pipeline/decide/finding"
 )
 
@@ -68,7 +69,7 @@ func (j *judge) doubtStalls(found []*finding.Judged) []*finding.Judged {
 		return slices.Delete(found, i, i+1)
 	}
 	c.Confidence = diagnosis.Possible
-	c.Doubt()
+	c.Settle(subject.Sign{})
 	return found
 }
 

@@ -6,18 +6,15 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
-	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
 
-// occurrencesBySubject returns the occurrences of the failures of op on one node, for each of their subjects. Only a
+// outagesBySubject returns the outages of the failures of op on one node, for each of their subjects. Only a
 // success of the same subject ends one: the login of office.json does not show that laptop.json has enrolled.
-func (j *judge) occurrencesBySubject(
-	c *finding.Judged, op *rules.Operation, ms []*event.Match,
-) [][]diagnosis.Occurrence {
+func (j *judge) outagesBySubject(c *finding.Judged, op *rules.Operation, ms []*event.Match) (out [][]health.Outage) {
 	node := ms[0].Node
 	naming := j.linesOn(node, op.NamedBy)
 	failures := map[string][]*event.Match{}
@@ -40,20 +37,19 @@ func (j *judge) occurrencesBySubject(
 		lastSuccess = m.At
 	}
 
-	var out [][]diagnosis.Occurrence
 	_, end := j.Span(node)
 	for _, subject := range textutil.SortedKeys(failures) {
 		lastFailure := failures[subject][len(failures[subject])-1]
 		own := j.withoutSuccessesElsewhere(op.Success, successes[subject], lastFailure)
-		occurrences := health.PersistentOccurrences(health.Failures(failures[subject]), own, len(own) > 0, end)
+		outages := health.PersistentOutages(health.Failures(failures[subject]), own, len(own) > 0, end)
 
 		// A typed command names no subject, so a later success may or may not be its own.
 		if subject == "" && len(own) == 0 && lastSuccess.After(lastFailure.LastAt) {
 			outage := health.Merge(health.Failures(failures[subject]))
 			outage.End = health.Unobserved
-			occurrences = []diagnosis.Occurrence{outage.Occurrence()}
+			outages = []health.Outage{outage}
 		}
-		out = append(out, occurrences)
+		out = append(out, outages)
 	}
 	return out
 }

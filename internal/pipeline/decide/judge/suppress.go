@@ -19,7 +19,7 @@ func (j *judge) suppress(all []*finding.Judged) {
 	for _, c := range all {
 		if len(c.Rule.Suppresses) > 0 {
 			var d health.Course
-			d.SetOccurrences(ruleOccurrences(c)...)
+			d.SetOutages(ruleOutages(c)...)
 			when[c] = d.Occurrences
 		}
 	}

@@ -71,7 +71,7 @@ func Run(judged []*finding.Judged) Result {
 		dateCheck(c, out.Found)
 	}
 	settleOutlasted(out.Found)
-	endWithSharedLines(out.Found)
+	shareRecoveries(out.Found)
 	demoteSlightSkew(out.Found)
 
 	for _, c := range out.Found {

@@ -5,6 +5,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/subject"
 	"zlog/internal/pipeline/decide/finding"
 )
 
@@ -36,9 +37,9 @@ func settleOutlasted(all []*finding.Linked) {
 	}
 }
 
-// endWithSharedLines ends a user's finding that stands alone, if another finding with its last line has been resolved
-// since. The user's rule need not know that recovery.
-func endWithSharedLines(all []*finding.Linked) {
+// shareRecoveries gives a user's finding that stands alone the recovery of another finding with its last line. The
+// user's rule need not know that recovery.
+func shareRecoveries(all []*finding.Linked) {
 	for _, c := range all {
 		if !c.Signature.StandsAlone() || c.Status() == diagnosis.Resolved || len(c.Occurrences) == 0 {
 			continue
@@ -48,7 +49,7 @@ func endWithSharedLines(all []*finding.Linked) {
 		for _, o := range all {
 			endsAfter := o.Status() == diagnosis.Resolved && c.Last.Sub(o.Until.Time) <= event.Simultaneous
 			if endsAfter && (slices.ContainsFunc(o.AllLines(), isLast) || slices.ContainsFunc(o.Supporting, isLast)) {
-				c.EndAt(o.Until)
+				c.Settle(subject.Sign{Condition: subject.Working, At: o.Until.Time})
 				break
 			}
 		}
