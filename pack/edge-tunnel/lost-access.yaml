@@ -45,6 +45,22 @@ signatures:
       match: ['(116)[      118.717]    INFO ziti-sdk:ziti.c:469 ziti_stop_internal() ztx[1] disabling Ziti Context']
       no-match: ['(116)[      143.130]    INFO ziti-sdk:ziti.c:545 ziti_start_internal() ztx[1] enabling Ziti Context']
 
+  - id: intercept-addresses-read
+    title: Tunneler read the addresses that a service intercepts
+    category: clients
+    severity: info
+    program: edge-tunnel
+    operation: intercept a service
+    when: [{msg: '{quote:intercept-config}'}]
+    capture:
+      service: {field: msg, regex: 'for service\[(.*?)\] with '}
+      first-address: {field: msg, regex: '"addresses": ?\[ ?"([^"]+)"'}
+      domain: {field: msg, regex: '"addresses": ?\[[^\]]*?"\*(\.[^"]+)"'}
+    meaning: The host will resolve these names, and any name in a wildcard domain, to the tunneler.
+    samples:
+      match: ['(7)[        1.076]    INFO tunnel-cbs:ziti_tunnel_cbs.c:453 new_ziti_intercept() creating intercept for service[wiki] with intercept.v1 = { "addresses": [ "*.corp.ziti" ] }']
+      no-match: ['(7)[        1.076]    INFO tunnel-cbs:ziti_dns.c:465 ziti_dns_register_hostname() registered wildcard domain[*.corp.ziti]']
+
   - id: intercept-name-assigned
     title: Tunneler assigned an intercept address to a hostname
     category: clients
@@ -139,14 +155,20 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      A service's intercept config matches {entry.name}, so that name now resolves to {entry.intercept} on {node}. The
-      tunneler's API requests go to itself, and it cannot authenticate or refresh its sessions.
+      The intercept config of {config.service|a service} matches {entry.name}, so that name now resolves to
+      {entry.intercept} on {node}. The tunneler's API requests go to itself, and it cannot authenticate or refresh its sessions.
     resolved-summary: >-
-      A service's intercept config matched {entry.name}, so the API requests of {node} went to the tunneler itself.
+      The intercept config of {config.service|a service} matched {entry.name}, so the API requests of {node} went to
+      the tunneler itself.
     remedy:
       - check: Find the intercept config whose `addresses` match {entry.name}.
         command: ziti edge list configs 'limit none' -j
         expect: that name, or a wildcard domain that includes it.
+        if: {unknown: config.service}
+      - check: Look up the name of the intercept config of {config.service}.
+        command: ziti edge list service configs {config.service}
+        expect: a config of the type intercept.v1.
+        if: {known: config.service}
       - repair: Narrow its `addresses` so that they include neither the controller nor an edge router.
         command: '@edit-service-config {.config|the name of the intercept config}'
         run-on: any host with the ziti CLI
@@ -173,11 +195,21 @@ diagnoses:
     resolved-by:
       - {see: client-reached-controller, at: node}
     when:
-      - confidence: likely
+      - name: by a wildcard
+        confidence: likely
+        blame: [node]
+        starts-at: entry
+        steps:
+          - {see: intercept-addresses-read, at: node, as: config, bind: {domain: domain}}
+          - {see: intercept-name-assigned, at: node, as: entry, where: {name: ~$domain}, after: config}
+          - {see: [client-controller-unreachable, client-controller-tls-failed], at: node, where: {controller-name: $entry.name}, within: {of: entry, from: 0s, to: 10m}}
+      - name: by its name
+        confidence: likely
         blame: [node]
         steps:
           - {see: intercept-name-assigned, at: node, as: entry}
           - {see: [client-controller-unreachable, client-controller-tls-failed], at: node, where: {controller-name: $entry.name}, within: {of: entry, from: 0s, to: 10m}}
+          - {maybe: intercept-addresses-read, at: node, as: config, where: {first-address: $entry.name}, within: {of: entry, from: -2s, to: 2s}}
 
   # A tunneler that keeps Bind access logs nothing else when it loses Dial access.
   - id: hostname-no-longer-intercepted
