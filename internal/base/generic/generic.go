@@ -33,15 +33,26 @@ func Btoi(b bool) int {
 // Group splits a list into the elements with the same key, in the order in which the keys first appear.
 func Group[T any, K comparable](list []T, key func(T) K) (groups [][]T) {
 	index := make(map[K]int, min(len(list)/2, 1<<12)) // growing it takes longer than filling it
-	for _, element := range list {
+	groupOf := make([]int, len(list))
+	var sizes []int
+	for n, element := range list {
 		k := key(element)
 		i, isKnown := index[k]
 		if !isKnown {
-			i = len(groups)
+			i, sizes = len(sizes), append(sizes, 0)
 			index[k] = i
-			groups = append(groups, nil)
 		}
-		groups[i] = append(groups[i], element)
+		groupOf[n] = i
+		sizes[i]++
+	}
+
+	all := make([]T, len(list)) // most groups are tiny, so they share one allocation
+	groups = slices.Grow(groups, len(sizes))
+	for _, size := range sizes {
+		groups, all = append(groups, all[:0:size]), all[size:]
+	}
+	for n, i := range groupOf {
+		groups[i] = append(groups[i], list[n])
 	}
 	return groups
 }

@@ -14,7 +14,8 @@ import (
 const (
 	maxRecentLines = 20_000 // how many of the latest lines stay separate, in all logs together
 	minRecentLines = 200    // how many do so in each log, at least
-	foldBatch      = 2048
+	foldLookahead  = 2048   // how many later lines may supersede one that is folded, at least
+	foldBatch      = 3 * foldLookahead
 )
 
 // A folder folds the observations of one log. It holds them back until the later lines that could supersede them have
@@ -62,7 +63,7 @@ func (f *folder) add(o *observation) {
 	}
 
 	f.pending = append(f.pending, o)
-	if len(f.pending) == 2*foldBatch {
+	if len(f.pending) == foldBatch+foldLookahead {
 		f.flush(foldBatch)
 		maps.DeleteFunc(f.began, func(_ socket, t time.Time) bool { return o.time.Sub(t).Abs() >= routerWait })
 	}
