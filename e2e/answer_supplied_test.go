@@ -37,6 +37,7 @@ func TestSupplied_ServiceThatInterceptsTheController(t *testing.T) {
 		`"ctrl.corp.test"`:        "config of wiki matches",
 		`"ctrl.corp.test.ziti"`:   "config of a service matches",
 		`"*.other.test", "a.lan"`: "config of a service matches",
+		`"*.corp"`:                "config of a service matches",
 	} {
 		log := zlogtest.CLine("09:00:00", "INFO", `creating intercept for service[wiki] with intercept.v1 = { "addresses": [ `+addresses+` ] }`) +
 			zlogtest.CLine("09:00:00", "INFO", "registered DNS entry ctrl.corp.test -> 100.64.0.4")
@@ -46,27 +47,5 @@ func TestSupplied_ServiceThatInterceptsTheController(t *testing.T) {
 		}
 		_, out, _ := zlogtest.Run(t, log, "diagnose")
 		zlogtest.CheckText(t, out, want, "")
-	}
-}
-
-func TestSupplied_ServiceThatHoldsAProxyPort(t *testing.T) {
-	t.Parallel()
-	listens := func(clock, service, port string) string {
-		return zlogtest.GoLine(clock, "info", "service is listening", "service", service, "addr", "0.0.0.0:"+port,
-			"func", "github.com/openziti/ziti/tunnel/intercept/proxy.(*interceptor).handleTCP")
-	}
-	fails := func(clock string) string {
-		return zlogtest.GoLine(clock, "error", "failed to intercept service: listen tcp4 0.0.0.0:8080: bind: address already in use",
-			"serviceName", "crm", "file", "github.com/openziti/ziti/tunnel/intercept/svcpoll.go:228")
-	}
-	shared := listens("09:00:00", "wiki", "8080") + fails("09:00:01")
-	for _, tc := range []struct{ log, want string }{
-		{shared, `^✘ .* cannot offer crm, because wiki has its proxy port`},
-		{shared + listens("09:30:00", "wiki", "8080") + fails("09:30:00"), `^✘ .* cannot offer crm`},
-		{shared + listens("09:30:00", "crm", "8081"), `^● .* could not offer crm`},
-		{listens("09:00:00", "wiki", "8081") + fails("09:00:01"), `Tunneler failed to intercept a service`},
-	} {
-		_, out, _ := zlogtest.Run(t, tc.log, "diagnose")
-		zlogtest.CheckText(t, out, tc.want, "")
 	}
 }

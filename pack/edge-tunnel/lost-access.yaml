@@ -55,7 +55,7 @@ signatures:
     capture:
       service: {field: msg, regex: 'for service\[(.*?)\] with '}
       first-address: {field: msg, regex: '"addresses": ?\[ ?"([^"]+)"'}
-      domain: {field: msg, regex: '"addresses": ?\[[^\]]*?"\*(\.[^"]+)"'}
+      domain: {field: msg, regex: '"addresses": ?\[[^\]]*?"\*\.([^"]+)"'}
     meaning: The host will resolve these names, and any name in a wildcard domain, to the tunneler.
     samples:
       match: ['(7)[        1.076]    INFO tunnel-cbs:ziti_tunnel_cbs.c:453 new_ziti_intercept() creating intercept for service[wiki] with intercept.v1 = { "addresses": [ "*.corp.ziti" ] }']
@@ -70,6 +70,7 @@ signatures:
     when: [{msg: '{quote:name-registered}'}]
     capture:
       name: {field: msg, regex: 'entry (\S+) -> '}
+      domain: {field: msg, regex: 'entry [^. ]+\.(\S+) -> '}
       intercept: {field: msg, regex: ' -> (\S+)$'}
     meaning: The host now resolves this name to the tunneler, on every port.
     samples:
@@ -161,14 +162,9 @@ diagnoses:
       The intercept config of {config.service|a service} matched {entry.name}, so the API requests of {node} went to
       the tunneler itself.
     remedy:
-      - check: Find the intercept config whose `addresses` match {entry.name}.
+      - check: Find each intercept config whose `addresses` match {entry.name}.
         command: ziti edge list configs 'limit none' -j
         expect: that name, or a wildcard domain that includes it.
-        if: {unknown: config.service}
-      - check: Look up the name of the intercept config of {config.service}.
-        command: ziti edge list service configs {config.service}
-        expect: a config of the type intercept.v1.
-        if: {known: config.service}
       - repair: Narrow its `addresses` so that they include neither the controller nor an edge router.
         command: '@edit-service-config {.config|the name of the intercept config}'
         run-on: any host with the ziti CLI
@@ -200,10 +196,11 @@ diagnoses:
         blame: [node]
         starts-at: entry
         steps:
-          - {see: intercept-addresses-read, at: node, as: config, bind: {domain: domain}}
-          - {see: intercept-name-assigned, at: node, as: entry, where: {name: ~$domain}, after: config}
+          - {see: intercept-name-assigned, at: node, as: entry}
           - {see: [client-controller-unreachable, client-controller-tls-failed], at: node, where: {controller-name: $entry.name}, within: {of: entry, from: 0s, to: 10m}}
-      - name: by its name
+          - {see: intercept-addresses-read, at: node, as: config, where: {domain: $entry.domain}, before: entry}
+          - {absent: intercept-addresses-read, at: node, where: {service: $config.service, domain: '!$entry.domain'}, after: config, before: entry}
+      - name: by another address
         confidence: likely
         blame: [node]
         steps:

@@ -10,10 +10,7 @@ signatures:
     operation: intercept a service
     texts:
       - 'failed to intercept service: %s' # tunnel/intercept/svcpoll.go
-    capture:
-      serviceId: serviceId
-      serviceName: serviceName
-      taken-address: {field: msg, regex: 'listen tcp\d? (\S+): bind: address already in use'}
+    capture: [serviceId, serviceName]
     harmless-note: '`can not intercept services in host mode` is expected on tunnelers that only host.'
     harmless:
       - {when: {text: can not intercept services in host mode}}
