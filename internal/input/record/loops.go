@@ -1,6 +1,7 @@
 package record
 
 import (
+	"maps"
 	"slices"
 	"time"
 )
@@ -37,25 +38,27 @@ func (l *Log) countRepeatedStarts(since time.Time) bool {
 }
 
 // innerStarts returns the starts that only repeat their neighbors. Those near either end of a loop stay apart, to show
-// how it began and ended. So do those near a change of its lines, or the time from which the lines are reported.
+// how it began and ended. So do those near where a message begins or ends, or the time from which lines are reported.
 func (l *Log) innerStarts(since time.Time) map[*tick]bool {
-	const keptAtEnds, keptAtChange = 500, 8
+	const keptAtEnds, keptAtChange, maxAbsence = 500, 8, 100 // starts
 	var starts []*tick
-	var changes []int             // the starts whose lines differ from those after the last start of their series
-	var lines []uint32            // the series since the last start
-	last := map[uint32][]uint32{} // by the series of a start
+	var changes []int            // indexes of starts
+	lastSeen := map[uint32]int{} // by series
 	for _, t := range l.ticks.all {
 		role := l.series[t.series].role
 		if role == startup {
-			if len(starts) > 0 && !slices.Equal(lines, last[lines[0]]) {
-				changes, last[lines[0]] = append(changes, len(starts)-1), slices.Clone(lines)
-			}
-			starts, lines = append(starts, t), lines[:0]
+			starts = append(starts, t)
 		}
-		if len(starts) > 0 && !role.isTraced() {
-			lines = append(lines, t.series)
+		if role.isTraced() {
+			continue
 		}
+		if last, wasSeen := lastSeen[t.series]; !wasSeen || len(starts)-last > maxAbsence {
+			changes = append(changes, last, len(starts))
+		}
+		lastSeen[t.series] = len(starts)
 	}
+	changes = slices.AppendSeq(changes, maps.Values(lastSeen))
+	slices.Sort(changes)
 
 	isInner := map[*tick]bool{}
 	first := 0
