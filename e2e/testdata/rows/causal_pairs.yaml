@@ -177,6 +177,36 @@ other-reach:
   with: [host-rejected-by-application ongoing 09:20:05-, dial-nobody-hosts over 09:00:05-09:20 (asks for a log)]
   without: [dial-nobody-hosts ongoing 09:00:05- (asks for a log), '> host-rejected-by-application ongoing 09:20:05-']
 
+# The dials that a host rejects name no service, and coincide with those of a service without a host.
+other-reach/same-second:
+  logs:
+    ctrl1:
+      - 07:00 controller-starts ctrl1
+      - 07:01 terminator-added wiki
+      - 09:00 terminator-removed wiki
+      - 09:00:05..09:59:45/20s circuit-fails wiki
+      - 09:10:06..09:20:06/20s circuit-rejected crm
+      - 10:00 controller-runs
+  with: [dial-nobody-hosts ongoing 09:00:05- (asks for a log), host-rejected-by-application unknown 09:10:06-09:20:06]
+
+# A host whose backend server is down keeps losing its terminator, and has none as the logs end.
+other-reach/flapping-host:
+  logs:
+    ctrl1:
+      - 07:00 controller-starts ctrl1
+      - 07:01 terminator-added wiki
+      - 09:10..09:40/5m terminator-removed wiki
+      - 09:12..09:37/5m terminator-added wiki
+      - 09:10:20..09:40:20/5m circuit-fails wiki
+      - 09:10:50..09:40:50/5m circuit-fails wiki
+      - 09:11:20..09:41:20/5m circuit-fails wiki
+      - 09:11:50..09:41:50/5m circuit-fails wiki
+    gw1:
+      - 07:00 tunneler-starts gw1 er1
+      - 09:00..09:09/1m backend-fails wiki connection_refused
+      - 09:13..09:38/5m backend-fails wiki connection_refused
+  with: [host-server-unreachable ongoing 09:00-, dial-service-no-terminators ongoing 09:10:20-]
+
 # A host cannot reach its router. At another site, a service has no terminators for a while.
 off-the-path:
   logs:

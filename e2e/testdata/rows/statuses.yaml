@@ -57,7 +57,7 @@ works-again/cluster:
   logs:
     anna: [19:35..19:40/20s tunnel-fails wiki]
   with: [quorum-loss over 19:34:41-19:35:31, '> dial-nobody-hosts over 19:35-19:40 (asks for a log)']
-  without: [quorum-loss unknown 19:34:41-19:40, '> dial-nobody-hosts unknown 19:35-19:40 (asks for a log)']
+  without: [quorum-loss ongoing 19:34:41-, '> dial-nobody-hosts ongoing 19:35- (asks for a log)']
 
 # No controller has been initialized. Dials fail for some minutes, and then work again.
 state-lasts/cluster:
@@ -65,7 +65,7 @@ state-lasts/cluster:
   logs:
     anna: [19:43..19:50/20s tunnel-fails wiki, 19:51..20:20/5m tunnel-works wiki]
   with: [not-initialized ongoing 19:42:51-, '> dial-service-no-terminators over 19:43-19:50']
-  without: [not-initialized unknown 19:42:51-19:50, '> dial-service-no-terminators over 19:43-19:50']
+  without: [not-initialized over 19:42:51-19:50, '> dial-service-no-terminators over 19:43-19:50']
 
 # A tunneler loses its router, retries for ten minutes, and never logs a reconnect.
 state-lasts/never-reconnected:
@@ -113,7 +113,7 @@ works-again/lead:
       - 09:17 router-runs
     anna: [09:00..09:16/20s tunnel-fails wiki]
   with: [router-cannot-reach-controller over 09:00-09:16, '> dial-nobody-hosts over 09:00-09:16 (asks for a log)']
-  without: [router-cannot-reach-controller unknown 09:00-09:16, '> dial-nobody-hosts unknown 09:00-09:16 (asks for a log)']
+  without: [router-cannot-reach-controller ongoing 09:00-, '> dial-nobody-hosts ongoing 09:00- (asks for a log)']
 
 # A router reconnects at 09:15, and its two links are back at 09:24 and 09:26.
 works-again/all:
@@ -128,7 +128,7 @@ works-again/all:
       - 09:26 link-back er2
       - 09:30 router-runs
   with: [router-cannot-reach-controller over 09:00-09:26, '> link-dial-fails over 09:00-09:26']
-  without: [router-cannot-reach-controller unknown 09:00-09:23, '> link-dial-fails over 09:00-09:26']
+  without: [router-cannot-reach-controller unknown 09:00-09:23, '> link-dial-fails unknown 09:00-09:23']
 
 # A tunneler runs out of file descriptors, and is restarted.
 works-again:
@@ -258,7 +258,7 @@ state-lasts/other-link:
     er1: [07:00 router-starts er1, 09:00..09:20 link-fails er2 i/o_timeout, 09:20:30 link-back er2, 09:23 router-runs]
     er3: [07:00 router-starts er3, 09:00..09:18/2m link-fails er2 i/o_timeout]
   with: [dial-no-path ongoing 09:00-, '> link-dial-fails ongoing 09:00-']
-  without: [dial-no-path unknown 09:00-09:20, '> link-dial-fails unknown 09:00-09:20']
+  without: [dial-no-path over 09:00-09:21, '> link-dial-fails over 09:00-09:21']
 
 # The router has its control channel and its terminator back, but no link yet.
 state-lasts/no-link:

@@ -25,6 +25,8 @@ type hosting struct {
 	isListed  bool         // a list of terminators has one for it
 	reachedAt time.Time    // the last dial that had a terminator
 
+	rejectedAt []time.Time // when dials failed at its hosts; nil until it is needed
+
 	live    map[string]bool // the IDs of its terminators
 	settled int             // how many of hostedAt precede the present terminators
 }
@@ -100,7 +102,7 @@ func (n *Network) hostingOf(service string) *hosting {
 }
 
 // removeTerminator notes that a service lost a terminator. If that was its last, and it was hosted only for minutes in
-// which no dial succeeded, those terminators repaired nothing.
+// which no dial reached them, those terminators repaired nothing.
 func (n *Network) removeTerminator(service, id string, line *event.Match) {
 	h := n.hostings[service]
 	if h == nil || !h.live[id] {
@@ -112,8 +114,13 @@ func (n *Network) removeTerminator(service, id string, line *event.Match) {
 
 	h.emptied = n.cite(line)
 	from := h.hostedAt[h.settled]
+	if h.rejectedAt == nil {
+		reachedHost := func(o *observation) bool { return o.reach() == ReachedHost }
+		h.rejectedAt = append([]time.Time{}, timesOf(generic.Filter(n.byService[service], reachedHost), false)...)
+	}
 	_, wasUsed := health.FirstBetween(n.successesOn(route{service: service}), from, h.emptied.At)
-	if !wasUsed && h.emptied.At.Sub(from) < event.Related {
+	_, wasReached := health.FirstBetween(h.rejectedAt, from, h.emptied.At)
+	if !wasUsed && !wasReached && h.emptied.At.Sub(from) < event.Related {
 		h.hostedAt, h.hostedBy = h.hostedAt[:h.settled], h.hostedBy[:h.settled]
 	}
 	h.settled = len(h.hostedAt)

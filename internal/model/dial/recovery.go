@@ -183,8 +183,10 @@ func (n *Network) RouteSuccesses(lines []*event.Match) (times []time.Time, logge
 func (n *Network) ServicesOf(lines []*event.Match) []string {
 	services := map[string]bool{}
 	for _, m := range lines {
+		reach := n.ReachOf(m)
 		for _, o := range n.failuresBefore(m, 0) {
-			if o.service != "" {
+			isOtherDial := o.reach() != reach && min(o.reach(), reach) != UnknownReach
+			if o.service != "" && !isOtherDial {
 				services[o.service] = true
 			}
 		}
