@@ -1,6 +1,6 @@
 # Shortcuts for common tasks. CI does not need make.
 
-.PHONY: help build install uninstall parts release check quick test exhaustive lint race pack pictures golden fuzz accuracy bench cover release-check clean
+.PHONY: help build install uninstall parts release check quick test lint race pack pictures golden fuzz accuracy bench cover release-check clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z -]+:.*## / { printf "%-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -32,7 +32,7 @@ check: ## run every check whose tools are installed; .ci/run installs them
 quick: ## run the fast checks
 	./check.sh $@
 
-test exhaustive lint race: ## run one CI step
+test lint race: ## run one step of check.sh
 	./check.sh $@
 
 fuzz: ## run every fuzz target for FUZZTIME (default 5s)

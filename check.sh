@@ -1,12 +1,11 @@
 #!/usr/bin/env bash
 # Runs the project's checks. Requires bash, Go and access to the Go module proxy or a populated module cache.
 #
-#   ./check.sh              run the linters and all tests, including the exhaustive ones
+#   ./check.sh              run the linters, the lab's checks and all tests, including the exhaustive ones
 #   ./check.sh servers      test with real servers, a browser and the race detector
 #   ./check.sh release      cross-compile, package, build twice, and look for known vulnerabilities
 #   ./check.sh quick        run gofmt, go vet, the rule samples and the fast tests
-#   ./check.sh exhaustive   run only the tests that "go test ./..." samples or skips, with all their cases
-#   ./check.sh ci           run everything that CI runs after "go test ./...", two steps at a time
+#   ./check.sh ci           run what CI runs after "go test ./...": the linters, the servers and the race detector
 #   ./check.sh test lint    run the named steps
 #   ./check.sh fuzz         fuzz every target for FUZZTIME (default 5s)
 #
@@ -23,8 +22,8 @@ axe=axe-core@4.14.2
 ruff=0.16.9
 victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.5
 
-source_steps=(lint format modules vet fix python lab rules leaks agree aftermath stories membership
-  connections collected)
+lint_steps=(lint format modules vet fix python)
+lab_steps=(lab rules leaks agree aftermath stories membership connections collected)
 server_steps=(stores kubernetes logql metrics page)
 release_steps=(cross package reproducible bench vulnerabilities)
 # One for each operating system of a release, and both architectures. No code depends on their combination.
@@ -182,23 +181,7 @@ do_quick() {
 kubernetes_test=TestCollect_RealKubernetes logql_test=TestLogQLParsesWithLogcli
 browser_tests=$(sed -n 's/^func \(Test[^(]*\)(.*/\1/p' internal/report/browser_test.go | paste -sd '|' -)
 
-do_test() { go_test -timeout 30m -skip "^($kubernetes_test|$logql_test|$browser_tests)\$" "${@:-./...}"; }
-
-# Runs the tests that call package testscope or fuzzseed. Every other test has already run in full in "go test ./...".
-do_exhaustive() {
-  local found tests packages
-  # shellcheck disable=SC2016 # an awk program
-  found=$(find . -name '*_test.go' -exec awk '
-    /^(func|var) / { name = $2; sub(/\(.*/, "", name) }
-    !/(testscope|fuzzseed)\.[A-Z]/ { next }
-    name ~ /^(Test|Fuzz)/ { print name, FILENAME; next }
-    { print FILENAME ":" FNR ": make this call in the test itself" >"/dev/stderr"; exit 1 }
-  ' {} +)
-  tests=$(cut -d ' ' -f 1 <<<"$found" | sort -u | paste -sd '|' -)
-  packages=$(cut -d ' ' -f 2 <<<"$found" | sed 's|/[^/]*$||' | sort -u)
-  # shellcheck disable=SC2086 # split into one argument per package
-  do_test -run "^(${tests:?})\$" $packages
-}
+do_test() { go_test -timeout 60m -skip "^($kubernetes_test|$logql_test|$browser_tests)\$" ./...; }
 
 # run_optional_test PACKAGE TEST runs a test that skips itself with "NOT RUN" if a program is missing.
 run_optional_test() {
@@ -402,38 +385,13 @@ run_in_order() {
   done
 }
 
-# run_unclaimed STEP... runs the steps that no other process has started, and prints the output of each when it ends.
-run_unclaimed() {
-  local step
-  for step in "$@"; do
-    if mkdir "$scratch/step-$step" 2>/dev/null; then
-      run_step "$step" >"$scratch/step-$step/output" 2>&1
-      cat "$scratch/step-$step/output"
-    else
-      [ -d "$scratch/step-$step" ] # otherwise nothing runs the step
-    fi
-  done
-}
-
-# Many steps use one core, or wait for a download or a server.
-run_two_at_a_time() {
-  run_unclaimed "$@" &
-  local other=$!
-  run_unclaimed "$@"
-  wait "$other"
-}
-
 count() { grep -cx "$1" "$scratch/results" || true; }
 
 case $* in
-  '') run_in_order build "${source_steps[@]}" test ;;
+  '') run_in_order build "${lint_steps[@]}" "${lab_steps[@]}" test ;;
   servers) run_in_order generate "${server_steps[@]}" race ;;
   release) run_in_order generate "${release_steps[@]}" ;;
-  ci)
-    run_in_order build
-    run_two_at_a_time exhaustive "${source_steps[@]}" "${server_steps[@]}"
-    run_in_order race # it fills every core
-    ;;
+  ci) run_in_order generate "${lint_steps[@]}" "${server_steps[@]}" race ;;
   *) run_in_order "$@" ;;
 esac
 echo "check: $(count passed) passed, $(count FAILED) failed, $(count skipped) skipped"

@@ -1,9 +1,6 @@
 // Package testscope keeps "go test ./..." quick. By default, a test of many combinations tries a fixed sample of them,
 // and a test that is slow even then, or needs a server, a browser or huge input, is skipped. With
 // ZLOG_TEST_EXHAUSTIVE=1, everything runs.
-//
-// Call this package from the Test function itself, not from a helper: that is how "./check.sh exhaustive" finds the
-// tests that have more to run.
 package testscope
 
 import (
