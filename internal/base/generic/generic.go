@@ -30,7 +30,8 @@ func Btoi(b bool) int {
 	return 0
 }
 
-// Group splits a list into the elements with the same key, in the order in which the keys first appear.
+// Group splits a list into the elements with the same key, in the order in which the keys first appear. It calls key
+// once for each element, in order.
 func Group[T any, K comparable](list []T, key func(T) K) (groups [][]T) {
 	index := make(map[K]int, min(len(list)/2, 1<<12)) // growing it takes longer than filling it
 	groupOf := make([]int, len(list))

@@ -41,16 +41,17 @@ func groupByCaller(observations []*observation) [][]*observation {
 
 	// Names are slow to look up. A socket is a hash already, so its caller's can be added to it.
 	seed := maphash.MakeSeed()
-	callerOf := func(o *observation) uint64 { return maphash.Comparable(seed, caller{o.log, o.service, o.client}) }
 
 	const hasFailure, hasArrival = 1, 2
 	hosted := generic.Filter(observations, isAtHost)
+	callers := make([]uint64, len(hosted))
 	sockets := make(map[uint64]int, len(hosted))
-	for _, o := range hosted {
-		sockets[callerOf(o)+o.socket] |= hasFailure << generic.Btoi(o.ok)
+	for i, o := range hosted {
+		callers[i] = maphash.Comparable(seed, caller{o.log, o.service, o.client})
+		sockets[callers[i]+o.socket] |= hasFailure << generic.Btoi(o.ok)
 	}
-	return generic.Group(hosted, func(o *observation) uint64 {
-		key := callerOf(o)
+	return generic.Group(hosted, func(o *observation) (key uint64) {
+		key, callers = callers[0], callers[1:]
 		if sockets[key+o.socket] == hasFailure|hasArrival {
 			key += o.socket
 		}
