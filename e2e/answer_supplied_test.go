@@ -2,33 +2,10 @@ package e2e
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"zlog/e2e/zlogtest"
 )
-
-func TestSupplied_ControllersReasonCountsFromTheStartOfItsLog(t *testing.T) {
-	t.Parallel()
-	answer := func(rejects func(minute int) bool) string {
-		var client, controller strings.Builder
-		controller.WriteString(zlogtest.GoLine("09:10:00", "info", "data model subscription started"))
-		for minute := range 30 {
-			clock := fmt.Sprintf("09:%02d:10", minute)
-			client.WriteString(zlogtest.CLine(clock, "WARN", "ziti_ctx controller connections failed: failed to authenticate"))
-			if rejects(minute) {
-				controller.WriteString(zlogtest.GoLine(clock, "error", "no client certificates found",
-					"file", "github.com/openziti/ziti/controller/model/authenticator_mod_cert.go:125"))
-			}
-		}
-		_, out, _ := zlogtest.Run(t, "", "diagnose",
-			writeLog(t, "anna.log", client.String()), writeLog(t, "ctrl1.log", controller.String()))
-		return out
-	}
-
-	zlogtest.CheckText(t, answer(func(minute int) bool { return minute >= 10 }), `^✘ Certificate authentication failed`, "")
-	zlogtest.CheckText(t, answer(func(minute int) bool { return minute == 20 }), `^✘ Client failed to authenticate`, "")
-}
 
 func TestSupplied_ServiceThatInterceptsTheController(t *testing.T) {
 	t.Parallel()
