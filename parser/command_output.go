@@ -85,6 +85,11 @@ func (a *recordAssembler) startOutput(chain []invocation) {
 		return
 	}
 
+	if len(a.source.Commands) < maxCommands {
+		typed := diagnosis.TypedCommand{Text: strings.TrimSpace(s.text), Line: s.line}
+		a.source.Commands = append(a.source.Commands, typed)
+	}
+
 	out := &commandOutput{
 		Command: nameOfCommandLine(s.text, chain), Line: s.line,
 		records: a.countLogRecords(), isTyped: true, isGreeting: logsIn().MatchString(s.text),

@@ -25,8 +25,8 @@ signatures:
       - cause: The certificate, token or password is invalid or expired, or the auth policy does not allow it.
         check: the controller's log gives the reason.
     steps:
-      - investigate: Find the reason in the controller's log, just after the client has tried again.
-        command: '@log-recent ziti-controller 10m'
+      - investigate: Find the reason in the controller's log.
+        command: '@log-recent ziti-controller 1h'
         expect: an authentication error that names the identity, certificate or token.
         run-on: the controller's host
         for: peer-error-unknown

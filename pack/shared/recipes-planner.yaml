@@ -192,3 +192,12 @@ recipes:
           Limit the job's bandwidth and concurrent connections, or add capacity for it. If it restarts or pauses
           something, move it to a quiet time.
       - confirm: After the job's next run, confirm with fresh logs that the failures did not return.
+
+  - id: recipe-search-supplied-log
+    title: Read what a peer logged at the time of a failure
+    inline: true
+    steps:
+      - investigate: Read what {peer|the peer} logged at the time of the failure.
+        command: >-
+          zlog search node={peer|the name of the peer} "${LOGS:?the path of these logs}"
+          --since {from|a minute before the failure} --until {until|just after the failure}

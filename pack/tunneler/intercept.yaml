@@ -10,7 +10,10 @@ signatures:
     operation: intercept a service
     texts:
       - 'failed to intercept service: %s' # tunnel/intercept/svcpoll.go
-    capture: [serviceId, serviceName]
+    capture:
+      serviceId: serviceId
+      service: serviceName
+      taken-address: {field: msg, regex: 'listen tcp\d? (\S+): bind: address already in use'}
     harmless-note: '`can not intercept services in host mode` is expected on tunnelers that only host.'
     harmless:
       - {when: {text: can not intercept services in host mode}}
@@ -30,7 +33,18 @@ signatures:
       - cause: The service's proxy port could not be opened.
         check: see `tunnel-proxy-port-not-opened`.
         if: {text: [unable to proxy service]}
+      - id: port-shared
+        cause: Two services of this tunneler have the same port.
+        headline: Tunneler cannot offer {service}, because {.port-holder} has its port
+        if: {text: [address already in use], known: .port-holder}
     steps:
+      - repair: >-
+          Move {service|the service} or {.port-holder} to a free port, in its `proxy.v1` config or in the tunneler's
+          service list. A change to that list needs a restart.
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        for: port-shared
+      - prevent: Keep {service|the service} and {.port-holder} on different ports.
+        for: [port-shared, resolved]
       - repair: >-
           Run the tunneler in `tproxy` mode, or remove its identity from the service's Dial policy if it should only
           host.
@@ -39,7 +53,7 @@ signatures:
         for: can-not-intercept
       - repair: If the error names an address, port or protocol, correct it in the service's intercept config.
         recipe: inner-error
-      - confirm: Confirm the fix by connecting to {.service|the service} through this tunneler.
+      - confirm: Confirm the fix by connecting to {service,.service|the service} through this tunneler.
     see-also: A router's built-in tunneler logs the same message.
 
   - id: tunnel-intercept-rule-missing
@@ -290,6 +304,18 @@ signatures:
         for: no-supported-protocols
       - confirm: Confirm the fix by connecting to {.service|the service} through this tunneler.
     see-also: This error is wrapped in `failed to intercept service`.
+
+  - id: tunnel-proxy-listening
+    title: Tunneler opened a service's proxy port
+    category: tunnel
+    severity: info
+    program: tunnel
+    when: [{msg: {is: service is listening}, func: handleTCP}] # tunnel/intercept/proxy/proxy.go
+    capture: {service: service, offered-at: addr}
+    meaning: Local applications can now reach the service at this address.
+    samples:
+      match: ['{"addr":"0.0.0.0:8080","func":"github.com/openziti/ziti/tunnel/intercept/proxy.(*interceptor).handleTCP","level":"info","msg":"service is listening","service":"wiki","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"addr":"0.0.0.0:8080","func":"github.com/openziti/ziti/tunnel/intercept/proxy.(*interceptor).handleTCP","level":"info","msg":"service stopped","service":"wiki","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: tunnel-proxy-port-not-opened
     title: Tunneler cannot open a service's proxy port

@@ -46,6 +46,12 @@ func (l *Listing) IsReplaced(row ListedProgram) bool {
 	})
 }
 
+// A TypedCommand is a command line of a pasted session, without its prompt. Its text may be private.
+type TypedCommand struct {
+	Text string
+	Line int
+}
+
 // An UnreadOutput is what a pasted command printed, if that is neither a log nor known to be healthy.
 type UnreadOutput struct {
 	Command   string // its program and subcommands, without arguments; empty for text below a log

@@ -28,6 +28,8 @@ var signaturePlaceholders = fill.Table[signatureContext]{
 			Value: signatureContext.peerUnit},
 		{Name: ".working-host", Says: "A host whose connections the failing backend server accepts",
 			Value: func(c signatureContext) string { return hostThatSucceeds(c.Linked) }},
+		{Name: ".port-holder", Says: "The service for which the node had just bound the address that is in use",
+			Value: func(c signatureContext) string { return portHolder(c.Linked) }},
 		{Name: "node.name", Says: "The name of the only affected node",
 			Value: func(c signatureContext) string { return ownName(c.Linked) }},
 		{Name: "node.routerId", Says: "The router ID of the only affected node",

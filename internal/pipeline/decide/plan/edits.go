@@ -62,6 +62,7 @@ func edits() []edit {
 		{(*draft).guardHazards, adapted},
 		{(*draft).checkUnknownStatus, asFinding},
 		{(*draft).inspectMissingPod, asFinding},
+		{(*draft).searchSuppliedLogs, asFinding},
 		{(*draft).summarizeRemedy, asFinding},
 
 		// Write their commands and hosts. Adapting needs the roles that nameHosts replaces.
@@ -81,6 +82,7 @@ func edits() []edit {
 		{(*draft).putConfirmationFirst, asFinding},
 		{(*draft).deferDestructiveSteps, analyzed},
 		{(*draft).useUnitStates, asFinding},
+		{(*draft).citePastedOutput, asFinding},
 		{(*draft).confirmLikelyRepair, analyzed},
 		{(*draft).settleChoices, adapted},
 		{(*draft).warnInShortRecipes, plans}, // a long recipe has the warning in its heading
