@@ -196,6 +196,7 @@ router-disk-full: '{"level":"error","func":"github.com/openziti/ziti/router.(*Ro
 tunnel-works: '{"level":"info","msg":"tunnel started","circuitId":"c$N","dst-local":"zitiConn connId=7 svcId=$1 sourceIdentity="}'
 sdk-edge-fails: '{"level":"error","func":"github.com/openziti/sdk-golang/ziti.(*ContextImpl).connectEdgeRouter","router":"$1","msg":"dial tcp 192.0.2.8:3022: i/o timeout"}'
 tunnel-lacks-router: '{"level":"error","file":"github.com/openziti/ziti/tunnel/tunnel.go:49","msg":"tunnel failed","service":"$1","error":"unable to dial service ''$1'' (no edge routers connected in time)"}'
+refresh-fails: '{"level":"error","msg":"failed to load service updates","error":"Get \"https://ctrl1.test:1280/edge/client/v1/services\": context deadline exceeded","file":"github.com/openziti/sdk-golang@v1.2.3/ziti/ziti.go:849"}'
 tunnel-fails: '{"level":"error","msg":"tunnel failed","service":"$1","error":"unable to dial service ''$1'' (dial failed: service id-$1 has no terminators)"}'
 
 # ziti-edge-tunnel

@@ -79,7 +79,7 @@ state-lasts/never-reconnected:
   without: [client-edge-router-unreachable unknown 09:00-09:10, '> client-edge-router-lost unknown 09:00-09:00']
 
 # A router reconnects at 09:15, and a dial still fails a minute later, as the logs end.
-still-failing/dials-outlast-lead:
+outlasts-cause:
   logs:
     er1:
       - 07:00 router-starts er1
@@ -88,8 +88,9 @@ still-failing/dials-outlast-lead:
       - 09:18:30 router-runs
     anna: [09:00..09:18/20s tunnel-fails wiki]
   with: [router-cannot-reach-controller unknown 09:00-09:18, '> dial-nobody-hosts unknown 09:00-09:18 (asks for a log)']
+  without: [router-cannot-reach-controller ongoing 09:00-, '> dial-nobody-hosts ongoing 09:00- (asks for a log)']
 
-still-failing/dials-outlast-host:
+outlasts-cause/host:
   logs:
     db1:
       - 07:00 tunneler-starts db1 er1
@@ -349,3 +350,9 @@ state-lasts/terminator-does-not-stay:
       - 09:23 terminator-removed wiki
       - 09:30..13:00/10m controller-runs
   with: [dial-nobody-hosts ongoing 09:00- (asks for a log)]
+
+# The log begins with the last two failures of an outage, and goes on for nine minutes.
+retries-stopped/logs-begin-with-it:
+  logs:
+    app: [09:00:00 refresh-fails, 09:00:10 refresh-fails, 09:01..09:09:30/30s tunnel-works wiki]
+  with: []

@@ -21,7 +21,7 @@ func retrying(lines []*event.Match) Symptom {
 }
 
 func TestSubject_Fate(t *testing.T) {
-	steady := paceOfSymptoms([]Symptom{retrying(linesEvery(-12, 0, .5))})
+	steady := (&Incident{Symptoms: []Symptom{retrying(linesEvery(-12, 0, .5))}}).pace()
 	fate := func(s Subject, c subject.Condition, end float64) any {
 		s = withSign(s, c, 0)
 		s.WatchedUntil = minute(end)
@@ -72,12 +72,14 @@ func TestIncident_Outcome(t *testing.T) {
 		return Incident{Services: list(withSign(Subject{IsRequested: true}, subject.Working, at))}
 	}
 	undialed := Incident{Services: list(Subject{IsRequested: true, ShowsReturn: true})}
+	partlyDialed := Incident{Services: append(dialed(1).Services, undialed.Services...)}
 
 	check(t, []row{
 		{"retries pause", status(plain, 6, fast), "unknown"},
 		{"retries stop", status(plain, 10, fast), "over 0"},
 		{"one node is backing off", status(plain, 10, fast, slow), "ongoing"},
 		{"a burst has no pace", status(plain, 10, burst), "ongoing"},
+		{"unless it is the end of what precedes the logs", status(Incident{BeginsLogs: true}, 10, burst), "over 0"},
 		{"another node reconnected", status(Incident{Cause: list(back)}, 10, fast, slow), "over 1"},
 		{"a reconnect, and a retry is not yet due", status(Incident{Cause: list(back)}, 2, slow), "ongoing"},
 		{"another connection stays down", status(Incident{Cause: list(back, down)}, 600, fast), "ongoing"},
@@ -85,6 +87,8 @@ func TestIncident_Outcome(t *testing.T) {
 		{"a router is not seen again", status(Incident{Cause: list(back, needed)}, 60, fast), "unknown"},
 		{"few dials are missed", status(plain, 9, dials), "ongoing"},
 		{"many dials are missed", status(plain, 12, dials), "unknown"},
+		{"a dial ends the retries that it depends on", status(dialed(1), 5, fast), "over 0"},
+		{"but not beside a service without one", status(partlyDialed, 5, fast), "unknown"},
 		{"a dial dates the end", status(dialed(1), 2, dials), "over 1"},
 		{"a much later one does not", status(dialed(30), 60, dials), "over 0"},
 		{"failures just after the lead recovered", status(plain, 1, over(-3), fast), "over 0"},

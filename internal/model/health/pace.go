@@ -51,18 +51,18 @@ func ReportedPace(lines int, span time.Duration) Pace {
 	return out
 }
 
-// paceOfSymptoms returns the pace of the symptoms that repeat. The first is the lead.
-func paceOfSymptoms(all []Symptom) Pace {
-	out := Pace{isSet: true}
+// pace returns the pace of the symptoms that repeat.
+func (in *Incident) pace() Pace {
+	lead, out := in.Symptoms[0], Pace{isSet: true}
 	var lines []*event.Match
 	isRetried, hasEnded := false, true
-	for _, s := range all {
+	for _, s := range in.Symptoms {
 		if s.Repeats || paceOf(s.Lines).attempts >= minAttempts {
 			lines = append(lines, s.Lines...)
 		}
 		out.nextRetry = event.Later(out.nextRetry, s.nextRetry())
 		isRetried = isRetried || !s.OnDemand
-		endsWithLead := all[0].FellSilent && s.Last.Sub(all[0].Last.Time) <= LateFailure
+		endsWithLead := lead.FellSilent && s.Last.Sub(lead.Last.Time) <= LateFailure
 		hasEnded = hasEnded && (s.Status == diagnosis.Resolved || endsWithLead)
 	}
 	if hasEnded { // each has been judged by its own pace
@@ -72,6 +72,8 @@ func paceOfSymptoms(all []Symptom) Pace {
 	p, floor := paceOf(lines), LateFailure
 	switch {
 	case p.attempts < 2:
+	case !p.isSteady() && isRetried && in.BeginsLogs:
+		out.stop = max(MinSilence, certainTurns*p.mean)
 	case !p.isSteady() && isRetried: // a burst has no pace
 		out.stop = max(2*event.Related, certainTurns*p.mean)
 	case !p.isSteady():

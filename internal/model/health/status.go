@@ -24,6 +24,8 @@ type Subject struct {
 	ShowsReturn bool // a log would show that it works again
 	Lasts       bool // its failure is a state, and a log that would show its end goes on
 
+	outlastsCause bool // the fault that it is blamed on has ended
+
 	// IsNeeded is set for a part of the network itself, whose absence keeps an incident open. Clients come and go.
 	IsNeeded bool
 	// IsPrerequisite is set if the other failures of the incident may be over once it works.
@@ -55,6 +57,11 @@ var statuses = table.New([]table.Row[*Fate, diagnosis.Status]{
 	// A router is lost at 09:00, and deleted at 09:25.
 	{Name: "retired", Says: "It ended, because what had failed was deleted or retired.",
 		Try: func(f *Fate) (diagnosis.Status, bool) { return diagnosis.Resolved, f.Condition == subject.Retired }},
+	// A router is back at 09:20, and dials to its service fail until the logs end at 09:21.
+	{Name: "outlasts-cause", Says: "Its status is unknown: its cause has ended, so later requests may fail for another.",
+		Try: func(f *Fate) (diagnosis.Status, bool) {
+			return diagnosis.UnknownStatus, f.IsRequested && f.outlastsCause
+		}},
 	// Dials find no terminator until users give up at 09:30, and the controller has created none by 11:00.
 	{Name: "state-lasts", Says: "It is ongoing, because the logs would show its end, and show none.",
 		Try: func(f *Fate) (diagnosis.Status, bool) {

@@ -23,6 +23,10 @@ func (n *network) subjectsOf(g *group) *health.Incident {
 		From: g.start, Last: g.last, WatchedUntil: n.witnessedUntil(g), NetworkEnd: n.to, Services: services,
 	}
 	in.IsCutShort = n.endsItsLogs(lead) && n.endsItsLogs(slices.MaxFunc(members, byLast))
+	in.BeginsLogs = generic.Every(lead.Observers.Names(), func(name string) bool {
+		first, _ := n.Span(name)
+		return g.start.Sub(first) <= event.Nearby
+	})
 	if in.IsCutShort && !lead.OnDemand {
 		in.WatchedUntil = event.Later(in.WatchedUntil, n.to)
 	}
