@@ -11,7 +11,7 @@ import (
 // Pattern is the way in which brief failures add up to a problem.
 type Pattern string
 
-// The patterns. docs/design/thresholds.md has their thresholds.
+// The patterns. docs/design/thresholds.md names the rows that give them.
 const (
 	Frequent   Pattern = "frequent"   // many episodes within an hour
 	Persistent Pattern = "persistent" // repeated failures with no success in between
