@@ -41,7 +41,11 @@ type grepMatch struct {
 // parseGrepMatch returns the prefix of the line with the given index, if it has the form of a match.
 func parseGrepMatch(line []byte, index int) (grepMatch, bool) {
 	const maxNameBytes = 255 // as a count in the pattern, this would make it many times slower
-	m := grepMatchPrefix().FindSubmatch(line)
+	word := line             // the pattern takes longer for a long line, even if it fails at once
+	if end := bytes.IndexAny(line, " {"); end >= 0 {
+		word = line[:end]
+	}
+	m := grepMatchPrefix().FindSubmatch(word)
 	if m == nil || len(m[2]) > maxNameBytes {
 		return grepMatch{}, false
 	}

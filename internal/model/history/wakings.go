@@ -40,13 +40,22 @@ func (hist *History) findWakings(set *rules.Set) health.Wakings {
 		}
 	}
 
-	lacksDNS := map[*event.Match]bool{} // repeats share their text
+	type wording struct {
+		signature string
+		words     uint32
+		quoted    *event.Match // only for a line without words; repeats share their text
+	}
+	lacksDNS := map[wording]bool{}
 	return health.FindWakings(series, until, func(m *event.Match) bool {
 		m = m.Quotable()
-		if _, known := lacksDNS[m]; !known {
-			r := set.InnermostReason(cmp.Or(m.Capture(capture.Error), m.Text))
-			lacksDNS[m] = r != nil && r.Class == rules.DNS
+		key := wording{m.Signature, m.Words, nil}
+		if m.Words == 0 {
+			key.quoted = m
 		}
-		return lacksDNS[m]
+		if _, known := lacksDNS[key]; !known {
+			r := set.InnermostReason(cmp.Or(m.Capture(capture.Error), m.Text))
+			lacksDNS[key] = r != nil && r.Class == rules.DNS
+		}
+		return lacksDNS[key]
 	})
 }
