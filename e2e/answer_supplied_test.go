@@ -40,10 +40,11 @@ func TestSupplied_ServiceThatHoldsAProxyPort(t *testing.T) {
 
 	const asks = "Find the process that is using the port"
 	for earlier, want := range map[string]string{
-		listens("09:30:00", "wiki", "8080"): "cannot offer crm, because wiki has its port",
-		listens("09:30:00", "wiki", "8081"): asks,
-		listens("09:30:00", "crm", "8080"):  asks,
-		listens("09:00:00", "wiki", "8080"): asks, // it may have been removed since
+		listens("09:30:00", "wiki", "8080"):                                          "cannot offer crm, because wiki has its port",
+		listens("09:30:00", "wiki", "8081"):                                          asks,
+		listens("09:30:00", "crm", "8080"):                                           asks,
+		listens("09:30:00", "wiki", "8080") + strings.ReplaceAll(fails, "crm", "hr"): asks,
+		listens("09:00:00", "wiki", "8080"):                                          asks, // it may have been removed since
 	} {
 		_, out, _ := zlogtest.Run(t, earlier+fails, "diagnose")
 		zlogtest.CheckText(t, out, want, "")
@@ -68,7 +69,7 @@ func TestSupplied_LogOfThePeerIsSearched(t *testing.T) {
 	}
 
 	const fetches = "journalctl -u ziti-controller"
-	zlogtest.CheckText(t, answer(28, 29), `(?s)zlog search node=ctrl1 .*--since \S+T09:28:10Z`, fetches)
+	zlogtest.CheckText(t, answer(28, 29), `(?s)zlog search '' --node ctrl1 .*--since \S+T09:28:10Z`, fetches)
 	zlogtest.CheckText(t, answer(0, 1), fetches, "zlog search")
 }
 
@@ -78,16 +79,21 @@ func TestSupplied_PastedOutputAnswersACheck(t *testing.T) {
 		"failed to load ziti configuration from /etc/app/id.json: config file (/etc/app/id.json) is not found",
 		"file", "github.com/openziti/ziti/ziti/tunnel/root.go:187")
 	listing := func(command string) string {
-		return "$ " + command + "\n-rw------- 1 root root 9412 Nov 22 08:59 id.json\n"
+		name := "id.json"
+		if strings.HasSuffix(command, name) {
+			name = "/etc/app/id.json"
+		}
+		return "$ " + command + "\n-rw------- 1 root root 9412 Nov 22 08:59 " + name + "\n"
 	}
 
-	const cites, asks = `Use\s+the\s+output\s+at\s+\S+:3\.`, `ls -l /etc/app/id\.json`
+	const cites, asks = `Line\s+4\s+of\s+the\s+paste`, `ls -l /etc/app/id\.json`
 	for paste, want := range map[string]string{
-		failure + listing("ls -l /etc/app/id.json"): cites,
-		failure + listing("sudo ls -la /etc/app/"):  cites,
-		failure + listing("ls -l /etc/other"):       asks,
-		failure + listing("ls -ld /etc/app"):        asks,
-		listing("ls -l /etc/app") + failure:         asks,
+		failure + listing("ls -l /etc/app/id.json"):                                             cites,
+		failure + listing("sudo ls -la /etc/app/"):                                              cites,
+		failure + listing("ls -l /etc/other"):                                                   asks,
+		failure + listing("ls -l /etc/app") + failure:                                           asks,
+		failure + "$ ssh app2\n" + listing("ls -l /etc/app"):                                    asks,
+		failure + "$ ls -l /etc/app\nls: cannot open directory '/etc/app': Permission denied\n": asks,
 	} {
 		_, out, _ := zlogtest.Run(t, "", "diagnose", writeLog(t, "paste.txt", paste))
 		zlogtest.CheckText(t, out, want, "")

@@ -85,11 +85,7 @@ func (a *recordAssembler) startOutput(chain []invocation) {
 		return
 	}
 
-	if len(a.source.Commands) < maxCommands {
-		typed := diagnosis.TypedCommand{Text: strings.TrimSpace(s.text), Line: s.line}
-		a.source.Commands = append(a.source.Commands, typed)
-	}
-
+	s.noteHost()
 	out := &commandOutput{
 		Command: nameOfCommandLine(s.text, chain), Line: s.line,
 		records: a.countLogRecords(), isTyped: true, isGreeting: logsIn().MatchString(s.text),
@@ -128,6 +124,7 @@ func (a *recordAssembler) addToOutput(p []byte, shape *lineShape, wrapperTime ti
 	default:
 		out.add(p, info.line)
 		a.addUnitState(out, p, info.line)
+		a.addListedFile(p, info.line)
 	}
 }
 

@@ -120,6 +120,9 @@ type terminalSession struct {
 	listing    *invocation  // the command in the last command line that lists containers or pods, if any
 	listedWith []invocation // the commands in that line that list neither
 
+	firstHost    string // in the first prompt that shows one
+	hasLeftFirst bool   // some command may have run on another host, or in a container
+
 	// These describe the last command line.
 	text   string // with its continuation lines so far
 	host   string // in its prompt

@@ -199,5 +199,5 @@ recipes:
     steps:
       - investigate: Read what {peer|the peer} logged at the time of the failure.
         command: >-
-          zlog search node={peer|the name of the peer} "${LOGS:?the path of these logs}"
+          zlog search '' --node {peer|the name of the peer} "${LOGS:?the path of these logs}"
           --since {from|a minute before the failure} --until {until|just after the failure}

@@ -46,9 +46,9 @@ func (l *Listing) IsReplaced(row ListedProgram) bool {
 	})
 }
 
-// A TypedCommand is a command line of a pasted session, without its prompt. Its text may be private.
-type TypedCommand struct {
-	Text string
+// A ListedFile is a row of a pasted "ls -l", which shows the owner and the mode of a file.
+type ListedFile struct {
+	Path string
 	Line int
 }
 

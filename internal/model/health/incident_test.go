@@ -89,6 +89,7 @@ func TestIncident_Outcome(t *testing.T) {
 		{"many dials are missed", status(plain, 12, dials), "unknown"},
 		{"a dial ends the retries that it depends on", status(dialed(1), 5, fast), "over 0"},
 		{"but not beside a service without one", status(partlyDialed, 5, fast), "unknown"},
+		{"until they have been silent for long", status(partlyDialed, 10, fast), "over 0"},
 		{"a dial dates the end", status(dialed(1), 2, dials), "over 1"},
 		{"a much later one does not", status(dialed(30), 60, dials), "over 0"},
 		{"failures just after the lead recovered", status(plain, 1, over(-3), fast), "over 0"},

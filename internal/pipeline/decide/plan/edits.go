@@ -82,7 +82,7 @@ func edits() []edit {
 		{(*draft).putConfirmationFirst, asFinding},
 		{(*draft).deferDestructiveSteps, analyzed},
 		{(*draft).useUnitStates, asFinding},
-		{(*draft).citePastedOutput, asFinding},
+		{(*draft).citeListedFiles, asFinding},
 		{(*draft).confirmLikelyRepair, analyzed},
 		{(*draft).settleChoices, adapted},
 		{(*draft).warnInShortRecipes, plans}, // a long recipe has the warning in its heading

@@ -2,9 +2,7 @@ package plan
 
 import (
 	"fmt"
-	"path"
 	"slices"
-	"strings"
 	"time"
 
 	"zlog/internal/base/textutil"
@@ -50,39 +48,25 @@ func (d *draft) loggedPeer(on diagnosis.RunOn) *nodes.Node {
 	return peer
 }
 
-// citePastedOutput has a check refer to its output, if that follows the failure in the same paste. A check before a
-// step with a warning stays, because the host may have changed since.
-func (d *draft) citePastedOutput() {
-	if len(d.Evidence) == 0 {
+// citeListedFiles has a check refer to the row of its file, if that follows the last failure in the same paste. A check
+// before a step with a warning stays, because the file may have changed since.
+func (d *draft) citeListedFiles() {
+	if len(d.Finding.Lines) == 0 {
 		return
 	}
 
-	failure := &d.Evidence[0]
-	pasted := d.Finding.Scope.Source(failure.Source).Commands
+	failure := d.Finding.LastLine()
 	for i := range slices.Backward(d.Remediation) {
 		st := &d.Remediation[i]
 		if st.Danger != "" {
 			return
 		}
-		for _, typed := range slices.Backward(pasted) {
-			if st.Purpose == diagnosis.ToCheck && typed.Line > failure.Line && printsSame(typed.Text, st.Command) {
-				st.Do = textutil.AppendSentence(st.Do, fmt.Sprintf("Use the output at %s:%d.", failure.Source, typed.Line))
+		for _, file := range slices.Backward(d.Finding.Scope.Source(failure.Source).Files) {
+			if st.Purpose == diagnosis.ToCheck && st.Command == "ls -l "+file.Path && file.Line > failure.Line {
+				st.Do = textutil.AppendSentence(st.Do, fmt.Sprintf("Line %d of the paste lists it.", file.Line))
 				st.Command = ""
 				st.SetRunOn(diagnosis.RunOn{})
 			}
 		}
 	}
-}
-
-// longListing captures the path of a command that shows the owners and modes of a file, or of those in a directory.
-var longListing = textutil.LazyRegexp(`^ls -[ahn]*l[ahn]* (/\S+)$`)
-
-// printsSame reports whether the output of a typed command includes that of a wanted one.
-func printsSame(typed, wanted string) bool {
-	typed, wanted = strings.TrimPrefix(typed, "sudo "), strings.TrimPrefix(wanted, "sudo ")
-	listed, file := longListing().FindStringSubmatch(typed), longListing().FindStringSubmatch(wanted)
-	if listed == nil || file == nil {
-		return wanted != "" && typed == wanted
-	}
-	return slices.Contains([]string{file[1], path.Dir(file[1])}, path.Clean(listed[1]))
 }
