@@ -40,22 +40,14 @@ func (hist *History) findWakings(set *rules.Set) health.Wakings {
 		}
 	}
 
-	type wording struct {
-		signature string
-		words     uint32
-		quoted    *event.Match // only for a line without words; repeats share their text
-	}
-	lacksDNS := map[wording]bool{}
+	lacksDNS := map[string]bool{} // errors repeat
 	return health.FindWakings(series, until, func(m *event.Match) bool {
 		m = m.Quotable()
-		key := wording{m.Signature, m.Words, nil}
-		if m.Words == 0 {
-			key.quoted = m
+		text := cmp.Or(m.Capture(capture.Error), m.Text)
+		if _, known := lacksDNS[text]; !known {
+			r := set.InnermostReason(text)
+			lacksDNS[text] = r != nil && r.Class == rules.DNS
 		}
-		if _, known := lacksDNS[key]; !known {
-			r := set.InnermostReason(cmp.Or(m.Capture(capture.Error), m.Text))
-			lacksDNS[key] = r != nil && r.Class == rules.DNS
-		}
-		return lacksDNS[key]
+		return lacksDNS[text]
 	})
 }
