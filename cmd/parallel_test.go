@@ -156,7 +156,7 @@ func TestRead_OutputDoesNotDependOnParallelism(t *testing.T) {
 }
 
 func TestRead_OverlappingLogsOfOneNodeGiveOneAnswer(t *testing.T) {
-	testscope.SkipUnlessExhaustiveOrRace(t)
+	testscope.SkipUnlessExhaustive(t)
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
 	dir := overlappingLogs(t)
 

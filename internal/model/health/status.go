@@ -58,7 +58,7 @@ var statuses = table.New([]table.Row[*Fate, diagnosis.Status]{
 	{Name: "retired", Says: "It ended, because what had failed was deleted or retired.",
 		Try: func(f *Fate) (diagnosis.Status, bool) { return diagnosis.Resolved, f.Condition == subject.Retired }},
 	// A router is back at 09:20, and dials to its service fail until the logs end at 09:21.
-	{Name: "outlasts-cause", Says: "Its status is unknown: its cause has ended, so later requests may fail for another.",
+	{Name: "outlasts-cause", Says: "Its cause has ended, so the later requests may fail for another.",
 		Try: func(f *Fate) (diagnosis.Status, bool) {
 			return diagnosis.UnknownStatus, f.IsRequested && f.outlastsCause
 		}},
