@@ -90,6 +90,9 @@ func TestSupplied_PastedOutputAnswersACheck(t *testing.T) {
 	for paste, want := range map[string]string{
 		failure + listing("ls -l /etc/app/id.json"):                                             cites,
 		failure + listing("sudo ls -la /etc/app/"):                                              cites,
+		failure + listing("ls -lR /etc/app"):                                                    asks,
+		failure + listing("ls -l /etc/app") + "$ mv /etc/app/id.json /tmp\n":                    asks,
+		failure + strings.Replace(listing("ls -l /etc/app"), "id.json", "Copy of id.json", 1):   asks,
 		failure + listing("ls -l /etc/other"):                                                   asks,
 		failure + listing("ls -l /etc/app") + failure:                                           asks,
 		failure + "$ ssh app2\n" + listing("ls -l /etc/app"):                                    asks,

@@ -85,7 +85,7 @@ func (a *recordAssembler) startOutput(chain []invocation) {
 		return
 	}
 
-	s.noteHost()
+	a.followFiles()
 	out := &commandOutput{
 		Command: nameOfCommandLine(s.text, chain), Line: s.line,
 		records: a.countLogRecords(), isTyped: true, isGreeting: logsIn().MatchString(s.text),

@@ -3,6 +3,8 @@ package parser
 import (
 	"cmp"
 	"path"
+	"slices"
+	"strings"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -12,15 +14,19 @@ var (
 	// runsElsewhere matches a command line that may reach another host or a container.
 	runsElsewhere = textutil.LazyRegexp(`\b(?:ssh|docker|podman|kubectl)\b`)
 	// listsLong captures the one path of a command such as "sudo ls -la /etc/ziti".
-	listsLong = textutil.LazyRegexp(`^(?:sudo )?ls -\w*l\w* (/\S+) *$`)
+	listsLong = textutil.LazyRegexp(`^(?:sudo )?ls -[aAhnrt]*l[aAhnrt]* (/\S+) *$`)
 	// fileRow captures the name in "-rw------- 1 root root 9412 Jan  5 14:20 id.json".
-	fileRow = textutil.LazyRegexp(`^-[-rwxsStT]{9}\S* +\d+ .* (\S+)$`)
+	fileRow = textutil.LazyRegexp(`^-[-rwxsStT]{9}\S*(?: +\S+){7} (.+)$`)
 )
 
-// noteHost notes where the last command line ran.
-func (s *terminalSession) noteHost() {
+// followFiles notes where the last command line ran, and forgets the listed files that it may have changed.
+func (a *recordAssembler) followFiles() {
+	s := &a.session
 	s.firstHost = cmp.Or(s.firstHost, s.host)
 	s.hasLeftFirst = s.hasLeftFirst || s.host != s.firstHost || runsElsewhere().MatchString(s.text)
+
+	isNamed := func(f diagnosis.ListedFile) bool { return strings.Contains(s.text, path.Base(f.Path)) }
+	a.source.Files = slices.DeleteFunc(a.source.Files, isNamed)
 }
 
 // addListedFile notes p if it is the row of a file, in a session that has stayed on one host.

@@ -200,4 +200,4 @@ recipes:
       - investigate: Read what {peer|the peer} logged at the time of the failure.
         command: >-
           zlog search '' --node {peer|the name of the peer} "${LOGS:?the path of these logs}"
-          --since {from|a minute before the failure} --until {until|just after the failure}
+          --since {from|a minute before the failure} --until {until|a minute after it}

@@ -24,7 +24,7 @@ func (d *draft) searchSuppliedLogs() {
 		}
 
 		at := func(offset time.Duration) string { return d.Last.Add(offset).UTC().Format(time.RFC3339) }
-		values := map[string]string{"peer": peer.Name, "from": at(-event.Nearby), "until": at(event.Simultaneous)}
+		values := map[string]string{"peer": peer.Name, "from": at(-event.Nearby), "until": at(event.Nearby)}
 		for _, search := range d.recipeSteps("recipe-search-supplied-log", values) {
 			st.Command, st.Script, st.Does = search.Command, search.Script, search.Does
 			st.SetRunOn(search.RunOn)
