@@ -23,10 +23,8 @@ func (n *network) subjectsOf(g *group) *health.Incident {
 		From: g.start, Last: g.last, WatchedUntil: n.witnessedUntil(g), NetworkEnd: n.to, Services: services,
 	}
 	in.IsCutShort = n.endsItsLogs(lead) && n.endsItsLogs(slices.MaxFunc(members, byLast))
-	in.BeginsLogs = generic.Every(lead.Observers.Names(), func(name string) bool {
-		first, _ := n.Span(name)
-		return g.start.Sub(first) <= event.Nearby
-	})
+	wasWatched := func(name string) bool { return n.History.Observed(name, g.start.Add(-event.Nearby)) }
+	in.BeginsLogs = !slices.ContainsFunc(lead.Observers.Names(), wasWatched)
 	if in.IsCutShort && !lead.OnDemand {
 		in.WatchedUntil = event.Later(in.WatchedUntil, n.to)
 	}
