@@ -12,6 +12,7 @@ signatures:
       - 'failed to intercept service: %s' # tunnel/intercept/svcpoll.go
     capture:
       serviceId: serviceId
+      serviceName: serviceName
       service: serviceName
       taken-address: {field: msg, regex: 'listen tcp\d? (\S+): bind: address already in use'}
     harmless-note: '`can not intercept services in host mode` is expected on tunnelers that only host.'
