@@ -118,7 +118,8 @@ func (n *Network) RecoveryOf(service string, from, last time.Time) (rec ServiceR
 func (n *Network) failedAlone(service string, failures []failure) bool {
 	first, last := failures[0], failures[len(failures)-1]
 	r := route{service: n.names.Services.Name(service)}
-	_, anyWorked := health.FirstBetween(n.successesOn(r), first.at, last.at)
+	// At either end of any outage, successes and timeouts overlap.
+	_, anyWorked := health.FirstBetween(n.successesOn(r), first.at.Add(routerWait), last.at.Add(-routerWait))
 	_, ownWorked := health.FirstBetween(n.successesOn(route{r.service, last.clientKey}), first.at, last.at)
 	if last.clientKey == "" || len(failures) < minSelectiveFailures || !anyWorked || ownWorked {
 		return false
