@@ -232,9 +232,9 @@ func (e *Outage) requiredSilence(floor time.Duration) time.Duration {
 
 // Occurrence converts e to an occurrence for the report.
 func (e *Outage) Occurrence() diagnosis.Occurrence {
-	o := diagnosis.Occurrence{Status: diagnosis.Ongoing, FellSilent: e.End == Silence}
+	o := diagnosis.Occurrence{FellSilent: e.End == Silence}
 	o.From.Time, o.Last.Time = e.From, e.Last
-	return Settled(o, e.sign())
+	return withFate(o, Subject{Lasts: true}, e.sign())
 }
 
 // sign returns what the end of e shows about its subject.
@@ -314,8 +314,8 @@ func Turns(
 
 // Ended returns the part of o up to one of its failures, after which its subject worked.
 func Ended(o diagnosis.Occurrence, last time.Time) diagnosis.Occurrence {
-	o.Status, o.Last.Time = diagnosis.Ongoing, last
-	return Settled(o, subject.Sign{Condition: subject.Working})
+	o.Last.Time = last
+	return withFate(o, Subject{}, subject.Sign{Condition: subject.Working})
 }
 
 // Failures returns one outage for each match that has a time. The matches must be in order.

@@ -94,15 +94,19 @@ func (s Subject) Fate() Fate {
 	return f
 }
 
-// Settled returns an occurrence as it stands after one more sign of its subject. A sign without a later time stands at
-// the last failure.
+// Settled returns an occurrence as it stands after one more sign of its subject.
 func Settled(o diagnosis.Occurrence, sign subject.Sign) diagnosis.Occurrence {
 	if o.Status == diagnosis.Resolved {
 		return o
 	}
+	return withFate(o, Subject{Lasts: o.Status == diagnosis.Ongoing}, sign)
+}
 
+// withFate gives o the status of s after one sign. A sign without a later time stands at the last failure.
+func withFate(o diagnosis.Occurrence, s Subject, sign subject.Sign) diagnosis.Occurrence {
 	sign.At = event.Later(sign.At, o.Last.Time)
-	f := Subject{Record: subject.NewRecord(sign), Failed: o.Last.Time, Lasts: o.Status == diagnosis.Ongoing}.Fate()
+	s.Record, s.Failed = subject.NewRecord(sign), o.Last.Time
+	f := s.Fate()
 	if o.Status = f.status; o.Status == diagnosis.Resolved {
 		o.Until.Time = f.At
 	}
