@@ -197,8 +197,6 @@ tunnel-works: '{"level":"info","msg":"tunnel started","circuitId":"c$N","dst-loc
 sdk-edge-fails: '{"level":"error","func":"github.com/openziti/sdk-golang/ziti.(*ContextImpl).connectEdgeRouter","router":"$1","msg":"dial tcp 192.0.2.8:3022: i/o timeout"}'
 tunnel-lacks-router: '{"level":"error","file":"github.com/openziti/ziti/tunnel/tunnel.go:49","msg":"tunnel failed","service":"$1","error":"unable to dial service ''$1'' (no edge routers connected in time)"}'
 refresh-fails: '{"level":"error","msg":"failed to load service updates","error":"Get \"https://ctrl1.test:1280/edge/client/v1/services\": context deadline exceeded","file":"github.com/openziti/sdk-golang@v1.2.3/ziti/ziti.go:849"}'
-tunnel-closed: '{"level":"info","msg":"tunnel closed: 512 bytes sent; 512 bytes received","circuitId":"c$N"}'
-tunnel-times-out: '{"level":"error","msg":"tunnel failed","service":"$1","error":"unable to dial service ''$1'' (context deadline exceeded)"}'
 tunnel-fails: '{"level":"error","msg":"tunnel failed","service":"$1","error":"unable to dial service ''$1'' (dial failed: service id-$1 has no terminators)"}'
 
 # ziti-edge-tunnel

@@ -356,16 +356,3 @@ retries-stopped/logs-begin-with-it:
   logs:
     app: [09:00:00 refresh-fails, 09:00:10 refresh-fails, 09:01..09:09:30/30s tunnel-works wiki]
   with: []
-
-# One client's dials time out. The other's succeed throughout, so they show nothing.
-still-failing/only-another-client-dials:
-  logs:
-    anna: [09:00..09:19/40s tunnel-works wiki, 09:20..09:30/20s tunnel-times-out wiki, 09:31..09:34/20s tunnel-closed]
-    bob: [09:00:07..09:34/20s tunnel-works wiki]
-  with: [tunnel-dial-failed ongoing 09:20-]
-
-works-again/the-client-itself-dials:
-  logs:
-    anna: [09:00..09:19/40s tunnel-works wiki, 09:20..09:30/20s tunnel-times-out wiki, 09:31..09:33/20s tunnel-works wiki]
-    bob: [09:00:07..09:32/20s tunnel-works wiki]
-  with: [tunnel-dial-failed over 09:20-09:31]

@@ -88,7 +88,7 @@ func (n *Network) RecoveryOf(service string, from, last time.Time) (rec ServiceR
 	if i := l.index(last.Add(1)); i > 0 {
 		f := l.failures[i-1]
 		reason = f.reason
-		if f.isDenial() || n.failedAlone(service, l.failures[min(l.index(from), i-1):i]) {
+		if f.isDenial() {
 			r = f.route()
 		}
 	}
@@ -111,22 +111,6 @@ func (n *Network) RecoveryOf(service string, from, last time.Time) (rec ServiceR
 		rec.At = firstKnown(rec.Dialed, n.nextRepair(r.service, reason, failures))
 	}
 	return rec
-}
-
-// failedAlone reports whether one client's dials of a service kept failing before the host, while only those of others
-// succeeded. Their further successes then show nothing new.
-func (n *Network) failedAlone(service string, failures []failure) bool {
-	first, last := failures[0], failures[len(failures)-1]
-	r := route{service: n.names.Services.Name(service)}
-	// At either end of any outage, successes and timeouts overlap.
-	_, anyWorked := health.FirstBetween(n.successesOn(r), first.at.Add(routerWait), last.at.Add(-routerWait))
-	_, ownWorked := health.FirstBetween(n.successesOn(route{r.service, last.clientKey}), first.at, last.at)
-	if last.clientKey == "" || len(failures) < minSelectiveFailures || !anyWorked || ownWorked {
-		return false
-	}
-
-	isOwn := func(f failure) bool { return f.clientKey == last.clientKey && f.reach() != ReachedHost }
-	return generic.Every(failures, isOwn)
 }
 
 // leftBackendFailing reports whether the last dial of a period to reach the backend server failed there. The terminator
