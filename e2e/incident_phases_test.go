@@ -137,3 +137,21 @@ func TestPhases_LastFaultIsOngoing(t *testing.T) {
 		}
 	}
 }
+
+func TestPhases_NeighboringFaultsStayApart(t *testing.T) {
+	t.Parallel()
+	for dir, want := range map[string][]string{ // the start of each entry of listFaults
+		// A backend is repaired while a client's dials to another host keep failing.
+		"backend-during-host": {"ongoing 06:05 Service erp-db", "over 06:12 Dials to billing-api"},
+		// Dials time out for a host that has lost power, and later for another host's backend.
+		"host-then-backend": {"over 12:44 Tunneler tun-tulsa", "over 13:05 Tunneler tun-bergen"},
+		// In these, a process is killed again and again, and then stopped. Some dials succeed between the kills.
+		"loop-fails-one-dial": {"ongoing 06:26 Service", "unknown 06:13 Router er-tulsa"},
+		"loop-with-pause":     {"over 13:53 Router graz-router ran out", "over 14:16 Router graz-router shut down"},
+	} {
+		logs, _ := filepath.Glob("e2e/testdata/" + dir + "/*.log.gz")
+		if got := listFaults(zlogtest.Diagnose(t, "", logs...)); !slices.EqualFunc(got, want, strings.HasPrefix) {
+			t.Errorf("%s: got %q, want %q", dir, got, want)
+		}
+	}
+}

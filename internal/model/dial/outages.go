@@ -215,7 +215,7 @@ func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serv
 		// Before the backend server, a short first phase may be only one spell of an intermittent fault.
 		gaveWayAtBackend := outage.AtBackend && !outage.Closes.IsZero()
 		isPhase := !outage.Opens.IsZero() || gaveWayAtBackend
-		if outage.Last.Sub(outage.From) >= minIncidentDuration || isPhase {
+		if outage.Last.Sub(outage.From) >= minIncidentDuration || isPhase || c.hasFact(service) {
 			all = append(all, outage)
 		}
 	}
@@ -242,6 +242,9 @@ func (n *Network) areIndependent(a, b *serviceOutage) bool {
 		return false
 	}
 
+	if a.AtBackend != b.AtBackend && a.isElsewhereThan(b) {
+		return true
+	}
 	bothNameServers := len(a.servers) > 0 && len(b.servers) > 0
 	if a.AtBackend && b.AtBackend && bothNameServers {
 		// A server refuses connections itself, whereas a timeout may be due to the network that leads to both.
@@ -254,6 +257,15 @@ func (n *Network) areIndependent(a, b *serviceOutage) bool {
 		return false // one cause can let some dials through, so a success proves nothing
 	}
 	return n.workedDuring(a, b) || n.workedDuring(b, a)
+}
+
+// isElsewhereThan reports whether two outages, of which only one is at a backend server, are known to have different
+// places: they share no node, or a node that is down accounts for one of them.
+func (o *serviceOutage) isElsewhereThan(other *serviceOutage) bool {
+	if len(o.Nodes) == 0 || len(other.Nodes) == 0 {
+		return false
+	}
+	return o.Down != "" || other.Down != "" || !textutil.Intersect(o.Nodes, other.Nodes)
 }
 
 // workedDuring reports whether the service of o had a successful dial in the middle of the outage other, before or
@@ -283,4 +295,14 @@ func (s server) isAt(other server) bool {
 		return strings.Trim(address, "[]")
 	}
 	return host(s.address) == host(other.address) && (s.from == other.from || !inventory.IsLoopback(host(s.address)))
+}
+
+// hasFact reports whether a fact is about the failing dials of a service.
+func (c *Conclusions) hasFact(service string) bool {
+	for _, about := range c.incidents {
+		if slices.Contains(about.Services, service) {
+			return true
+		}
+	}
+	return false
 }

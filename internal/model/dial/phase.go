@@ -120,6 +120,9 @@ func (n *Network) spansOf(service string) []*span {
 		if rest := n.cutAtReturn(service, all[i], absences); rest != nil {
 			all = slices.Insert(all, i+1, rest)
 		}
+		for i+1 < len(all) && all[i].outlastsPause(all[i+1]) {
+			all = slices.Delete(all, i+1, i+2)
+		}
 	}
 
 	n.spans[service] = all
@@ -206,6 +209,23 @@ func (s *span) differsAtBackend(next *span) bool {
 		return false
 	}
 	return s.Step != next.Step || s.Why != next.Why
+}
+
+// outlastsPause extends s by the next span if a node was away during both, as in a crash loop between whose crashes
+// some dials succeed. Otherwise it leaves the lines up to the node's return to s.
+func (s *span) outlastsPause(next *span) bool {
+	if s.away == nil || s.away.until.IsZero() || !s.away.isOwn || next.opens.IsZero() {
+		return false
+	}
+	if s.away.until.Sub(next.from) < minPhase || next.isAtBackend() {
+		next.opens = event.Later(next.opens, event.Earlier(s.away.until, next.from.Add(-event.Simultaneous)))
+		return false
+	}
+
+	s.last = next.last
+	s.failed += next.failed
+	s.ended = next.ended
+	return true
 }
 
 // cutAtReturn finds the absence with which s began. If the failures outlast it, cutAtReturn ends s at the return, and

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/health"
@@ -69,7 +70,8 @@ func (j *judge) withoutProbes(lines []*event.Match, last time.Time, involved map
 }
 
 // collectSupport sets c.Recoveries to the lines that ended the occurrences of c, and c.Supporting to the evidence that
-// was logged during them. A line that an unaffected node logged about an unaffected peer is left out.
+// was logged during them. A line that an unaffected node logged about an unaffected peer is left out. A backend
+// server fails only the dials of its own services, so the lines about others are left out too.
 func (j *judge) collectSupport(c *finding.Judged, evidence []*event.Match) {
 	for _, o := range c.Occurrences {
 		for _, p := range c.Subjects {
@@ -81,9 +83,10 @@ func (j *judge) collectSupport(c *finding.Judged, evidence []*event.Match) {
 		}
 	}
 
+	served := j.servicesAtBackend(c)
 	for _, m := range evidence {
 		during := diagnosis.Overlapping(c.Occurrences, m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby))
-		if len(during) == 0 {
+		if len(during) == 0 || len(served) > 0 && j.isAboutOthers(m, served) {
 			continue
 		}
 		if peer := j.Peer(m); peer == "" || slices.Contains(c.Nodes, m.Node) || slices.Contains(c.Nodes, peer) {
@@ -93,6 +96,22 @@ func (j *judge) collectSupport(c *finding.Judged, evidence []*event.Match) {
 
 	c.Recoveries = event.Logged(c.Recoveries...)
 	c.Supporting = j.withoutEarlierProcess(c, event.Logged(c.Supporting...))
+}
+
+// servicesAtBackend returns the services whose dials c has traced to their backend server.
+func (j *judge) servicesAtBackend(c *finding.Judged) (all []string) {
+	for _, fact := range c.Facts() {
+		if dials := j.Dials.Incident(fact); dials != nil && c.Rule.Layer == diagnosis.BackendLayer {
+			all = append(all, dials.Services...)
+		}
+	}
+	return all
+}
+
+// isAboutOthers reports whether m is about a failed dial, and not one of some services.
+func (j *judge) isAboutOthers(m *event.Match, services []string) bool {
+	dialed := j.Dials.ServicesOf([]*event.Match{m})
+	return len(dialed) > 0 && !textutil.Intersect(dialed, services)
 }
 
 // withoutEarlierProcess returns the supporting lines of c, except those from before a restart of their node that
